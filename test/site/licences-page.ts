@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { site as folder, root } from '../../web/build/paths.mjs';
-import { ready, type Site } from './site-driver.js';
+import type { Site } from './site-driver.js';
 
 const normalize = (text: string): string => text.replace(/\s+/g, ' ').trim();
 
@@ -85,15 +85,6 @@ export function describeLicencesPage(getSite: () => Site): void {
         join(dirname(file), /href="([^"]*)">Licences</.exec(html)?.[1] ?? ''),
       );
       expect([...new Set(targets)]).toEqual([join(folder, 'licences.html')]);
-    });
-
-    // CI tries the menu of the application in notebooks/, on the student's page.
-    test('opens from the Help menu of the application in lab/', { tags: ['release'] }, async () => {
-      const jupyter = await getSite().context.newPage();
-      onTestFinished(() => jupyter.close());
-      await jupyter.goto(`${getSite().url}/lab/index.html?path=notebooks/00-start-here.ipynb`);
-      await ready(jupyter);
-      await expectLicencesInHelpMenu(getSite(), jupyter);
     });
   });
 }

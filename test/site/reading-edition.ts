@@ -10,10 +10,11 @@ import { listNotebooks } from '../../web/build/copy-notebooks.mjs';
 import { site as folder, root } from '../../web/build/paths.mjs';
 import { loadAxe } from '../browser/audit-page.ts';
 import { POLLING_MS } from '../browser/launch-browser.ts';
+import { winBoard } from '../browser/stored-games.ts';
 import { PATIENCE } from '../patience.ts';
 import type { Site } from './site-driver.js';
 
-const PHONE = { width: 390, height: 844 };
+const PHONE = { width: 360, height: 844 };
 const LAPTOP = { width: 1280, height: 720 };
 const DESKTOP = { width: 1366, height: 850 };
 const UNFOLD = "for (const fold of document.querySelectorAll('details')) fold.open = true";
@@ -37,6 +38,18 @@ const isInView = (heading: Locator): Promise<boolean> =>
     const { top } = element.getBoundingClientRect();
     return top >= 0 && top < innerHeight;
   });
+
+/** Lists the games whose board, which is a drawing or a table, has no room in which to show. */
+const listHiddenBoards = (page: Page): Promise<string[]> =>
+  page.$$eval('.widget .ql-page', (games) =>
+    games
+      .filter((game) => {
+        const board = game.querySelector('svg, table');
+        const boxes = [board, board?.parentElement].map((element) => element?.getBoundingClientRect());
+        return boxes.some((box) => !box || Math.min(box.width, box.height) < 50);
+      })
+      .map(({ className }) => className),
+  );
 
 /** @param isLong whether the browser visits every chapter */
 export function describeReadingEdition(getSite: () => Site, isLong: boolean): void {
@@ -162,10 +175,11 @@ export function describeReadingEdition(getSite: () => Site, isLong: boolean): vo
       expect(read(address.replace(/html$/, 'pdf')).slice(0, 5)).toBe('%PDF-');
     });
 
-    test('the largest chapters stay under 500 kB, are legible on a phone, and fit a laptop screen', async () => {
-      const weights = new Map(chapters.map(({ address }) => [address, weigh(address)]));
-      const heaviest = [...weights].sort(([, a], [, b]) => b - a).slice(0, isLong ? undefined : 2);
-      for (const [address] of heaviest) {
+    const hasGame = ({ file }: { file: string }): boolean =>
+      readFileSync(join(root, file), 'utf8').includes('<div data-ql-');
+    test.each(chapters.filter((chapter) => isLong || hasGame(chapter)))(
+      '$address stays under 500 kB, and is legible, with the board of each game, on a phone and on a laptop',
+      async ({ address }) => {
         await visit(address, PHONE);
         const first = page.locator('figure img:visible').first();
         await first.scrollIntoViewIfNeeded();
@@ -187,14 +201,41 @@ export function describeReadingEdition(getSite: () => Site, isLong: boolean): vo
         expect(labelSizes.filter(Number.isFinite).length, address).toBeGreaterThan(0);
         expect(Math.min(...labelSizes), address).toBeGreaterThan(8.9);
 
+        expect(await listHiddenBoards(page)).toEqual([]);
+
         await page.setViewportSize(LAPTOP);
+        expect(await listHiddenBoards(page)).toEqual([]);
         const scrolling = await page.$$eval('main :is(pre, figure > .scroll)', (blocks) =>
           blocks
             .filter((block) => block.scrollWidth > block.clientWidth)
             .map(({ outerHTML }) => outerHTML.slice(0, 200)),
         );
         expect(scrolling, address).toEqual([]);
-      }
+      },
+    );
+
+    test("a game's arrows have their fields on a laptop, and only their names on a phone", async () => {
+      await visit('chapters/04-two-generals.html', PHONE);
+      const game = page.locator('.ql-game');
+      await winBoard(game);
+      const [names, fields] = [
+        game.locator('.label.message text:first-child:visible'),
+        game.locator('.label.message text + text:visible'),
+      ];
+      expect(await names.count()).toBeGreaterThan(0);
+      expect(await fields.count()).toBe(0);
+      await page.setViewportSize(LAPTOP);
+      await fields.first().waitFor();
+    });
+
+    test('a button copies an example of the manual', async () => {
+      await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
+      await visit('docs/site.html');
+      await page.getByRole('button', { name: 'Copy code' }).first().click();
+      await page.locator('button.copied').waitFor();
+      const [, example = ''] =
+        /```\n(.*?)\n *```/s.exec(readFileSync(join(root, 'docs/site.md'), 'utf8')) ?? [];
+      expect(await page.evaluate('navigator.clipboard.readText()')).toBe(example.replace(/^ +/gm, ''));
     });
 
     test("lets the keyboard step through a diagram without changing the diagram's size", async () => {
@@ -237,9 +278,10 @@ export function describeReadingEdition(getSite: () => Site, isLong: boolean): vo
     const light = (address: string) => ({ address, viewport: DESKTOP, scheme: 'light' }) as const;
     const dark = (address: string) => ({ address, viewport: PHONE, scheme: 'dark' }) as const;
     const all = ['index.html', 'docs/site.html', ...chapters.map(({ address }) => address)];
+    // Chapter 10 is the shortest one with a game and a step slider.
     const audits = isLong
       ? [...all.map(light), ...all.map(dark)]
-      : [light('index.html'), dark('chapters/04-two-generals.html')];
+      : [light('index.html'), dark('chapters/10-practice.html')];
     test.each(audits)(
       'axe finds no serious accessibility violation in $address with the $scheme theme',
       async ({ address, viewport, scheme }) => {

@@ -20,6 +20,7 @@ import {
   waitUntilSaved,
 } from '../browser/saving-cases.js';
 import { workInWindow } from '../browser/saving-in-window.js';
+import { expectLicencesInHelpMenu } from './licences-page.js';
 import { openSite, runCode, type Site } from './site-driver.js';
 
 const NAME = '04-two-generals.ipynb';
@@ -56,7 +57,11 @@ export function describeSavingOnSite(): void {
       tabs[index] = page;
       return page;
     }
-    describeSaving({ getTab, fillStorage });
+    describe('a notebook', () => describeSaving({ getTab, fillStorage }));
+
+    // Here, because the application in lab/ is already open.
+    test('its Help menu opens the licences page', async () =>
+      expectLicencesInHelpMenu(site, await getTab(0)));
   });
 
   test('two tabs of the site in a real window end with every answer', {
@@ -74,7 +79,7 @@ export function describeSavingOnSite(): void {
     let downloaded: Buffer;
     beforeAll(async () => {
       site = await openSite();
-      page = await site.open(NAME);
+      page = await site.open(NAME, { hasCompiler: false });
     });
     afterAll(() => site?.close());
 
@@ -97,12 +102,20 @@ export function describeSavingOnSite(): void {
       expect(await callContents(page, 'get', PATH)).toEqual(original);
     });
 
-    test('keeps an unsaved answer through a reload, and downloads it under its own name', async () => {
+    test("has its name in the browser's tab, from which a print takes its name", async () => {
+      expect(await page.title()).toBe('04-two-generals');
+    });
+
+    test('keeps an unsaved answer through a reload, says when it is saved, and downloads it under its own name', async () => {
+      const header = page.locator('#top-panel');
       await blockSaves(page);
       await typeText(page, ANSWER);
+      await header.getByText('Unsaved changes').waitFor();
       await reload();
       await expect.poll(() => getSources(page)).toContain(ANSWER);
       await waitUntilSaved(page);
+      await header.getByText('All changes saved').waitFor();
+      expect(await header.textContent()).not.toContain('Checkpoint');
       expect((await exportAs(page, 'Notebook (ipynb)')).name).toBe(NAME);
       const { name, bytes } = await download(page, () => choose(page, 'File', 'docmanager:download'));
       expect(name).toBe(NAME);
@@ -113,7 +126,7 @@ export function describeSavingOnSite(): void {
     test('moves to another browser profile by download and upload', async () => {
       await site.close();
       site = await openSite();
-      page = await site.open(NAME);
+      page = await site.open(NAME, { hasCompiler: false });
       const opened = site.context.waitForEvent('page');
       await choose(page, 'View', 'application:open-tree');
       const files = await opened;
@@ -154,6 +167,7 @@ export function describeSavingOnSite(): void {
     test('shows a renamed notebook after a reload, with or without index.html in the address', async () => {
       for (const name of ['mine.ipynb', 'mine 2.ipynb']) {
         await rename(name);
+        expect(await page.title()).toBe(name.replace('.ipynb', ''));
         await reload();
         expect(await page.evaluate('jupyterapp.shell.currentWidget.context.path')).toBe(`notebooks/${name}`);
         expect(await getSources(page)).toContain(ANSWER);

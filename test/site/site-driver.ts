@@ -11,7 +11,7 @@ export interface Site {
   readonly url: string;
   readonly context: BrowserContext;
   /** Opens a notebook, and waits for its kernel. */
-  open(notebook: string): Promise<Page>;
+  open(notebook: string, options?: { hasCompiler?: boolean }): Promise<Page>;
   /** Waits for the notebook's kernel. */
   ready(page: Page): Promise<void>;
   close(): Promise<void>;
@@ -35,8 +35,9 @@ export async function openSite({ isolated = false } = {}): Promise<Site> {
   return {
     url: server.url,
     context,
-    async open(notebook) {
+    async open(notebook, { hasCompiler = true } = {}) {
       const page = await context.newPage();
+      if (!hasCompiler) await omitCompiler(page);
       await page.goto(`${server.url}/notebooks/index.html?path=notebooks/${notebook}`);
       await ready(page);
       return page;
@@ -47,6 +48,19 @@ export async function openSite({ isolated = false } = {}): Promise<Site> {
       server.close();
     },
   };
+}
+
+/**
+ * Keeps a page's kernels as they are in their first seconds: they run cells, but check no types.
+ * Otherwise each kernel loads the compiler, and then MathJax and the widgets.
+ */
+async function omitCompiler(page: Page): Promise<void> {
+  // A route would miss the requests that the service worker answers.
+  await page.addInitScript(`Worker = class extends Worker {
+    constructor(url, options) {
+      super(options?.name === 'compiler' ? 'data:text/javascript,' : url, options);
+    }
+  }`);
 }
 
 export async function ready(page: Page): Promise<void> {

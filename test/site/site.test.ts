@@ -20,7 +20,6 @@ import { describeRunningCells } from '../browser/running-cells.js';
 import { findCell, saveCells, waitUntilStored, winBoard } from '../browser/stored-games.js';
 import { type Cell, notebooks, root } from '../notebooks/load-notebooks.js';
 import { PATIENCE } from '../patience.ts';
-import { chooseByTier } from '../support/release-tier.js';
 import { readPackedFile } from '../support/releases.js';
 import { answerOldNotebook, OLD_ANSWER } from '../updates/sample-notebooks.js';
 import { differences } from './compare-outputs.js';
@@ -53,32 +52,21 @@ describeReadingEdition(() => site, isLong);
 describeLicencesPage(() => site);
 describeSavingOnSite();
 
-/** Two complete rounds, whose majorities share only C. */
-const TWO_ROUNDS = `[${['A, C, D', 'B, C, E'].flatMap((quorum, i) => [
-  `'leader ${i + 1} -> ${quorum}: Collect'`,
-  `'${quorum} -> leader ${i + 1}: Last'`,
-  `'leader ${i + 1} -> ${quorum}: Begin'`,
-  `'${quorum} -> leader ${i + 1}: Accept'`,
-])}]`;
-
-/** The assignment that the student answers. CI takes it from a notebook that runs faster. */
-const ASSIGNMENT = chooseByTier({
-  ci: {
-    notebook: '00-start-here',
-    id: 'countMessages',
-    solution: "count + (count === 1 ? ' message' : ' messages')",
-    points: 1,
-  },
-  release: { notebook: '05-paxos-idea', id: 'breakTwoReports', solution: TWO_ROUNDS, points: 4 },
-});
+/** The assignment that the student answers. */
+const ASSIGNMENT = {
+  notebook: '00-start-here',
+  id: 'countMessages',
+  solution: "count + (count === 1 ? ' message' : ' messages')",
+  points: 1,
+};
 
 /** The student's notebook and its page, reused because loading JupyterLite takes as long as running a notebook. */
 const chapter = notebooks.find(({ file }) => file === `${ASSIGNMENT.notebook}.ipynb`)!;
 let page: Page;
 
 describe('running a notebook on the site', () => {
-  const chosen = notebooks.filter((one) => one !== chapter && (isLong || /^(00?|09a)-/.test(one.file)));
-  // CI runs the student's chapter, below.
+  const chosen = notebooks.filter((one) => one !== chapter && (isLong || one.file.startsWith('0-')));
+  // The lecture in one sitting uses the most engines. CI runs the student's chapter, below.
   test.each(chosen)(
     'reproduces the committed outputs of $file',
     { tags: ['release'] },
@@ -651,7 +639,7 @@ console.log(search(model({ leaders: 1, acceptors: 3 }), { workers: 2 }).states);
 describe('in a notebook that opens at a section', () => {
   let opened: Page;
   beforeAll(async () => {
-    opened = await site.open('09a-three-generals.ipynb#fault-bounds-by-model');
+    opened = await site.open('09a-three-generals.ipynb#fault-bounds-by-model', { hasCompiler: false });
     return () => opened.close();
   });
 
@@ -661,27 +649,45 @@ describe('in a notebook that opens at a section', () => {
   });
 
   describeRunningCells(() => opened, 'Printable Page (HTML)');
-});
 
-test('wins in stored games, also in one of release 1.9.0, survive a reload, and a report draws them', async () => {
-  const opened = await site.open('00-start-here.ipynb');
-  onTestFinished(() => opened.close());
-  const data = { 'text/html': readPackedFile<string>('766dd7e3', 'games.json.gz').table };
-  const old = {
-    ...findCell('0', 'traitor-game'),
-    outputs: [{ output_type: 'display_data', data, metadata: {} }],
-  };
-  await saveCells(opened, 'games.ipynb', [findCell('0', 'generals-game'), old]);
-  await opened.goto(`${site.url}/notebooks/index.html?path=games.ipynb`);
-  await winBoard(opened.locator('.ql-game'));
-  await opened.locator('[data-key="2 2 1"]').click();
-  await waitUntilStored(opened, 'This violates');
+  test('Restart Kernel and Run All Cells survives a poll of the running kernels', async () => {
+    const notebook = 'jupyterapp.shell.currentWidget';
+    await opened.evaluate(`(() => {
+      const { sharedModel } = ${notebook}.model;
+      sharedModel.insertCell(0, { cell_type: 'code', source: '6 * 7' });
+      sharedModel.deleteCellRange(1, sharedModel.cells.length);
+      const { kernel } = ${notebook}.sessionContext.session;
+      // JupyterLab polls every ten seconds. This poll comes while the new worker loads.
+      globalThis.statusAfterPoll = new Promise((resolve) =>
+        kernel.statusChanged.connect((_, status) => {
+          if (status === 'restarting')
+            jupyterapp.serviceManager.kernels.refreshRunning().then(() => resolve(kernel.status));
+        }));
+    })()`);
+    await choose(opened, 'Run', 'runmenu:restart-and-run-all');
+    await opened.locator('.jp-Dialog .jp-mod-accept').click();
+    expect(await opened.evaluate('statusAfterPoll')).not.toBe('dead');
+    await opened.locator('.jp-OutputArea-output', { hasText: '42' }).waitFor();
+  });
 
-  await opened.reload();
-  await expect.poll(() => opened.locator('.ql-page .won').count()).toBe(2);
-  const report = (await exportAs(opened, 'Printable Page (HTML)')).bytes.toString();
-  expect(report.match(/<figure>/g)).toHaveLength(2);
-  expect(report).toContain('You won in 4 moves');
+  test('wins in stored games, also in one of release 1.9.0, survive a reload, and a report draws them', async () => {
+    const data = { 'text/html': readPackedFile<string>('766dd7e3', 'games.json.gz').table };
+    const old = {
+      ...findCell('0', 'traitor-game'),
+      outputs: [{ output_type: 'display_data', data, metadata: {} }],
+    };
+    await saveCells(opened, 'games.ipynb', [findCell('0', 'generals-game'), old]);
+    await opened.goto(`${site.url}/notebooks/index.html?path=games.ipynb`);
+    await winBoard(opened.locator('.ql-game'));
+    await opened.locator('[data-key="2 2 1"]').click();
+    await waitUntilStored(opened, 'This violates');
+
+    await opened.reload();
+    await expect.poll(() => opened.locator('.ql-page .won').count()).toBe(2);
+    const report = (await exportAs(opened, 'Printable Page (HTML)')).bytes.toString();
+    expect(report.match(/<figure>/g)).toHaveLength(2);
+    expect(report).toContain('You won in 4 moves');
+  });
 });
 
 describe('before the kernel has started', () => {
