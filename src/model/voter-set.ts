@@ -17,5 +17,10 @@ export type Voters = readonly number[];
 export function withVoter(voters: Voters, node: number): Voters {
   let place = voters.length;
   while (place > 0 && (voters[place - 1] as number) >= node) place--;
-  return voters[place] === node ? voters : [...voters.slice(0, place), node, ...voters.slice(place)];
+  if (voters[place] === node) return voters;
+  // The methods of a frozen array are several times slower than this loop.
+  const result: number[] = [];
+  for (let i = 0; i <= voters.length; i++)
+    result.push(i === place ? node : (voters[i < place ? i : i - 1] as number));
+  return result;
 }

@@ -1,6 +1,7 @@
 import { type Effect, handlerName, type NodeEvent } from '../../model/event.js';
-import { CopyingStepper, type DiscardingSink } from '../../model/fast-paths/copying-stepper.js';
+import { CopyingStepper } from '../../model/fast-paths/copying-stepper.js';
 import type { DirectStepper } from '../../model/fast-paths/direct-stepper.js';
+import { EffectList } from '../../model/fast-paths/effect-list.js';
 import {
   createImpurityError,
   findKeyOrderHandlers,
@@ -80,7 +81,7 @@ export class TransitionCache {
   lastLocal: CachedLocal | null = null;
   private readonly variants: readonly Variant[];
   private readonly policy = new CachePolicy(MAX_MISS_RATE);
-  private effects: Effect[] = [];
+  private readonly sink = new EffectList();
   private last: {
     readonly before: CachedLocal;
     readonly event: AddressedEvent;
@@ -98,16 +99,7 @@ export class TransitionCache {
   constructor(system: System, checksAll = false, variants: readonly System[] = [], showsStates = true) {
     this.system = system;
     this.events = new EventTable(system.nodes);
-    const sink: DiscardingSink = {
-      discard: () => {
-        this.effects = [];
-      },
-      send: (_, to, message) => this.effects.push({ action: 'send', to, message }),
-      setTimer: (_, name, delay) => this.effects.push({ action: 'setTimer', name, delay }),
-      cancelTimer: (_, name) => this.effects.push({ action: 'cancelTimer', name }),
-      toss: (_, name, sides, chance) =>
-        this.effects.push({ action: 'toss', name, sides, ...(chance !== undefined && { chance }) }),
-    };
+    const { sink } = this;
     this.variants = [system, ...variants].map((one) => {
       const freezing = checksAll ? null : new CopyingStepper(one, sink, 'freeze', showsStates);
       const copying =
@@ -229,9 +221,9 @@ export class TransitionCache {
     const { variant } = before;
     const direct = this.isEnabled ? variant.freezing : variant.copying;
     this.misses += 1;
-    this.effects = [];
+    this.sink.discard();
     let after = ++kind.computed > CHECKED_TRANSITIONS ? direct?.take(node, before, event, null) : null;
-    let effects: readonly Effect[] = this.effects;
+    let effects: readonly Effect[] = this.sink.effects;
     let selfMessages = direct?.selfMessages as readonly NodeEvent[];
     if (!after) {
       const step = localStep(variant.system, node, toLocal(before), event);

@@ -26,6 +26,9 @@ const isOutOfOrder = (previous: string, key: string): boolean => previous > key 
 export const areSorted = (keys: readonly string[]): boolean =>
   isIndex(keys.at(-1) ?? '0') || !keys.some((key, i) => i > 0 && isOutOfOrder(keys[i - 1] as string, key));
 
+/** A spread is several times slower once it has met dictionaries of many shapes, and so is adding the entries one by one. */
+const copyDictionary = (object: Fields): Fields => Object.assign({}, object);
+
 /** The objects that the current call of `copyTree` has met. */
 let visited: object[] = [];
 
@@ -120,7 +123,7 @@ export class SortingCopier {
       if (copy !== undefined) return copy;
     }
     if (this.isDictionary && this.options.isCanonical) {
-      const copy = { ...object };
+      const copy = copyDictionary(object);
       if (!Object.values(copy).some(isObject)) return copy;
     }
     const keys = Object.keys(object);
@@ -135,8 +138,7 @@ export class SortingCopier {
     this.isDictionary ||= keys.length > 0;
     const isSorted = areSorted(keys);
     if (!isSorted && this.options.refusesUnsorted) leaveFastPath();
-    // A spread is much faster than adding the entries one by one.
-    const copy = isSorted ? { ...object } : copyInOrder(object, keys.toSorted());
+    const copy = isSorted ? copyDictionary(object) : copyInOrder(object, keys.toSorted());
     const values = Object.values(object);
     for (let i = 0; i < values.length; i++) {
       const item = this.copyItem(values[i]);

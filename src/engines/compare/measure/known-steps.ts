@@ -6,6 +6,9 @@
  * experiment that differ only in `loss`. Any other role may have captured the rate, as those of `snapshot` and an experiment's own
  * traitors can. test/engines/compare/shared-steps.test.ts compares shared caches with separate ones.
  */
+import { DirectStepper } from '../../../model/fast-paths/direct-stepper.js';
+import { EffectList } from '../../../model/fast-paths/effect-list.js';
+import { localStep } from '../../../model/step/local-step.js';
 import type { System } from '../../../model/system.js';
 import { deepEqual } from '../../../model/values/value.js';
 import { StepCache } from '../../simulate/step-cache.js';
@@ -27,9 +30,23 @@ export interface KnownSteps {
  */
 export function deferCache({ system }: Setup): GetCache {
   let cache: StepCache | undefined;
+  const step = findBuiltInCall(system) ? createTrustingStep() : localStep;
   return () => {
-    if (cache === undefined || cache.isRetired) cache = new StepCache(system);
+    if (cache === undefined || cache.isRetired) cache = new StepCache(system, undefined, step);
     return cache;
+  };
+}
+
+/** The library's own handlers are known to be pure, so a miss can skip the checks, which take most of its time. */
+function createTrustingStep(): typeof localStep {
+  const sink = new EffectList();
+  const steppers = new WeakMap<System, DirectStepper>();
+  return (system, node, before, event) => {
+    const stepper = steppers.get(system) ?? new DirectStepper(system, sink, 'freeze');
+    steppers.set(system, stepper);
+    sink.discard();
+    const after = stepper.take(node, before, event, null);
+    return after ? { after, effects: sink.effects, calls: [] } : localStep(system, node, before, event);
   };
 }
 
