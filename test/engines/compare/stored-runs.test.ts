@@ -11,7 +11,7 @@ import { setUp } from '../../../src/engines/compare/setup/set-up.js';
 import { Pacer } from '../../../src/engines/fuzz/pacer.js';
 import { Arena } from '../../../src/engines/fuzz/timed/arena.js';
 import { Random } from '../../../src/engines/state-space/random.js';
-import { inRounds, machine, type System, system } from '../../../src/index.js';
+import { type End, inRounds, machine, type System, system } from '../../../src/index.js';
 import { drain } from '../../../src/util/drain-generator.js';
 import { chooseByTier } from '../../support/release-tier.js';
 import { requireCases } from '../../support/require-cases.js';
@@ -61,10 +61,22 @@ const lateCounter = machine<
   },
 });
 
+/** The decisions do not settle it, and it reads the states through copies of the nodes. */
+const hasHeardMost = ({ nodes }: End) =>
+  nodes
+    .map((node) => ({ ...node }))
+    .every(
+      ({ byzantine, state }) => byzantine || Object.keys((state as { votes: object }).votes).length >= 3,
+    );
+
 test.each<[string, System]>([
   ['count votes', buildRounds((heard) => Number(heard.filter((bit) => bit === 1).length > 2))],
   ['prefer the first sender', buildRounds((heard) => heard.find((bit) => bit !== null) ?? 0)],
   ['keep votes by their senders', system({ nodes: 5, role: lateCounter, inputs: [0, 1, 0, 1, 0] })],
+  [
+    'are judged by their states',
+    system({ nodes: 5, role: lateCounter, inputs: [0, 1, 0, 1, 0], outcomes: { success: hasHeardMost } }),
+  ],
   ['keep a log', wordyKing({ nodes: 5 })],
 ])('for nodes that %s, replayed trials end as whole runs do', (_, built) => {
   const meet = requireCases('kept', 'refused', 'success', 'failure');

@@ -73,11 +73,13 @@ export function* chooseCasts(line: LineSearch, toScenario: (cast: Cast) => Scena
  * Searches for the worst script at each point. Returns null where scripts cannot be used.
  *
  * @param attacks those of the lossless search, whose lies a script may repeat
+ * @param hasProof whether that search has proved every property
  */
 export function* findScripts(
   line: LineSearch,
   casts: readonly Cast[],
   attacks: readonly Attack[],
+  hasProof: boolean,
 ): Work<FoundScripts | null> {
   const { strategy, lossless } = line;
   const mayLie = strategy === 'strongest';
@@ -85,7 +87,10 @@ export function* findScripts(
   const searchesSilence = strategy !== 'random' && line.traitors > 0 && (lossless.values?.length ?? 0) > 2;
   if (!line.isAttackable || !(mayLie || searchesSilence)) return null;
   const traitors = mayLie && line.traitors > 0 ? capTraitors(lossless, line.traitors) : line.traitors;
-  const problem = { ...line, rates: listCastRates(line), traitors, casts, attacks, mayLie, searchesSilence };
+  // An outcome of the user's may fail although every property holds.
+  const isProven = mayLie && (!line.isSearched || (hasProof && lossless.criterion.isSettledByProperties));
+  const rates = listCastRates(line);
+  const problem = { ...line, rates, traitors, casts, attacks, mayLie, isProven, searchesSilence };
   try {
     return yield* searchScripts(problem);
   } catch (error) {

@@ -176,37 +176,43 @@ export class DraftWriter {
     return this.finish(draft.cast, words);
   }
 
-  /** Lists the scripts in which the traitors tell one node something else in one round: nothing, or one of the usual words. */
+  /**
+   * Lists the scripts in which the traitors tell one node something else in one round: nothing, or one of the usual words. In the last
+   * one, it swaps all its lies up to that round with another node, which keeps the size of each camp.
+   */
   listAlternatives(draft: Draft, round: number, to: number): Draft[] {
-    const { traitors } = draft.cast;
-    if (!this.mayLie || traitors.length === 0 || traitors.includes(to)) return [];
-    const usual = this.vocabulary.listWords(round, traitors[0] as number, to).slice(0, MOST_ALTERNATIVES);
-    return [SILENCE, ...usual.keys()].map((voice) => {
+    const { nodes } = this;
+    const { cast } = draft;
+    const seats = cast.traitors.length;
+    if (!this.mayLie || seats === 0 || cast.traitors.includes(to)) return [];
+    const usual = this.vocabulary
+      .listWords(round, cast.traitors[0] as number, to)
+      .slice(0, MOST_ALTERNATIVES);
+    const retold = [SILENCE, ...usual.keys()].map((voice) => {
       const words = [...draft.words];
-      for (const seat of traitors.keys()) this.write(words, traitors, round, to, seat, voice);
-      return this.finish(draft.cast, words);
+      for (let seat = 0; seat < seats; seat++) this.write(words, cast.traitors, round, to, seat, voice);
+      return this.finish(cast, words);
     });
+    const read = (node: number): Word | undefined => draft.words[(round * nodes + node) * seats];
+    const partners = this.live.filter((node) => !cast.traitors.includes(node) && read(node) !== read(to));
+    if (partners.length === 0) return retold;
+    const partner = this.random.pick(partners);
+    const words = draft.words.map((word, at) => {
+      const node = Math.floor(at / seats) % nodes;
+      const source = node === to ? partner : node === partner ? to : node;
+      return at < (round + 1) * nodes * seats ? (draft.words[at + (source - node) * seats] as Word) : word;
+    });
+    return [...retold, { cast, words }];
   }
 
-  /** Lists the scripts in which a node has another input, and one in which it swaps all its lies with another node. */
-  listRecasts(draft: Draft, node: number): Draft[] {
-    const { traitors, inputs } = draft.cast;
-    const loyal = this.live.filter((one) => !traitors.includes(one));
-    if (!loyal.includes(node)) return [];
+  /** Lists the scripts in which a loyal node has another input. */
+  listRecasts({ cast: { traitors, inputs }, words }: Draft, node: number): Draft[] {
     const { values, system } = this.setup;
-    const others = takesInput(system, node) ? (values ?? []).filter((one) => one !== inputs[node]) : [];
-    const partner = this.random.pick(loyal);
-    const words = draft.words.map((_, at) => {
-      const to = Math.floor(at / traitors.length) % this.nodes;
-      const source = to === node ? partner : to === partner ? node : to;
-      return draft.words[at + (source - to) * traitors.length] as Word;
-    });
-    return [
-      { cast: draft.cast, words },
-      ...others
-        .slice(0, MOST_ALTERNATIVES)
-        .map((input) => ({ cast: { traitors, inputs: inputs.with(node, input) }, words: draft.words })),
-    ];
+    if (!this.live.includes(node) || traitors.includes(node) || !takesInput(system, node)) return [];
+    return (values ?? [])
+      .filter((input) => input !== inputs[node])
+      .slice(0, MOST_ALTERNATIVES)
+      .map((input) => ({ cast: { traitors, inputs: inputs.with(node, input) }, words }));
   }
 
   /** Draws one or two values, and gives them to the nodes at random. */

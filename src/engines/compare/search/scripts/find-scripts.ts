@@ -5,7 +5,7 @@
  * `StoredRuns` if the protocol runs in lockstep, and otherwise on `WholeRuns`. The caller measures the winners on fresh trials.
  *
  * A script cannot pass on a loyal signature, follow coins or choose delays. Where that could matter, the result has `needsPlans`, and
- * the caller lets plans compete as well.
+ * the caller lets plans compete as well. They are spared for a built-in protocol within its theorem, where they are no stronger.
  */
 import { longestDelay } from '../../../../model/network.js';
 import { distinct } from '../../../../util/collections.js';
@@ -40,6 +40,8 @@ export interface ScriptProblem
   readonly casts: readonly Cast[];
   /** Whether silent traitors get a search of their own for their inputs, before any with lies. */
   readonly searchesSilence: boolean;
+  /** Whether a theorem or the exact search says that no lie does harm without loss. */
+  readonly isProven: boolean;
   /** Gets the scripts that make a run unsafe. */
   readonly unsafe: UnsafeScenarios;
 }
@@ -65,7 +67,7 @@ type Setups = Pick<Line, 'lossless' | 'setups'>;
 
 /**
  * The cached steps of whole runs at one rate. A user's protocol gets more, since the search was not tried on it. Long messages make each
- * step slower. With signatures or without synchronous timing, many plans compete as well, so scripts get only a share.
+ * step slower. With signatures or without synchronous timing, many plans usually compete as well, so scripts get only a share.
  */
 const EFFORT = { builtIn: 4e6, own: 12e6, charactersPerStep: 200, shareBesidePlans: 0.3 };
 
@@ -138,7 +140,7 @@ class ScriptFinder {
   }
 
   *search(setups: Setups): Work<WorstScripts> {
-    const { traitors, mayLie, lossless } = this.problem;
+    const { traitors, isSearched, lossless } = this.problem;
     const { writer, hasLiars, hasCoins } = this.words;
     let found: Found | undefined;
     try {
@@ -155,7 +157,7 @@ class ScriptFinder {
     return {
       scripts: found.drafts.map(toScript),
       silences: found.silences.map(({ cast }) => cast),
-      needsPlans: missesAttack || (traitors > 0 && mayLie && exceedsScripts),
+      needsPlans: missesAttack || (traitors > 0 && isSearched && exceedsScripts),
     };
   }
 
@@ -231,7 +233,7 @@ class ScriptFinder {
   }
 
   private *searchOn(runs: Runs, { lossless, setups }: Setups): Work<Found> {
-    const { rates, casts, traitors, attacks, isSearched, searchesSilence, unsafe } = this.problem;
+    const { rates, casts, traitors, attacks, isProven, searchesSilence, unsafe } = this.problem;
     const { writer, hasLiars, recite } = this.words;
     const { plans } = lossless.settings;
     const search = this.createSearch(runs);
@@ -250,6 +252,7 @@ class ScriptFinder {
       known,
       planned: [],
       drawn: [],
+      isProven,
     };
 
     if (!hasLiars || (searchesSilence && !lossless.seeksHarm)) {
@@ -260,11 +263,10 @@ class ScriptFinder {
     }
     writer.mayLie = true;
     this.planned ??= yield* recite(runs.isCheap && !this.mayHearOddLies ? 0 : plans);
-    const isPromising = attacks.length > 0 || (runs.isCheap && isSearched);
-    const drawn = [
-      ...(isSearched ? writer.listSteadySplits(plans) : []),
-      ...draw(isPromising ? SPLITS.promising : SPLITS.usual),
-    ];
+    const isPromising = attacks.length > 0 || runs.isCheap;
+    const drawn = isProven
+      ? []
+      : [...writer.listSteadySplits(plans), ...draw(isPromising ? SPLITS.promising : SPLITS.usual)];
     return yield* search.run({ ...field, planned: this.planned, drawn }, exact);
   }
 

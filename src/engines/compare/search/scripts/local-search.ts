@@ -6,7 +6,7 @@
  * 2. The rates take *turns* until the budget is spent. A turn draws many splits, lets the best few *descend*, and compares the last of
  *    them with the scripts of all rates. A descent tries small changes on the same losses, and takes each that does at least as much
  *    harm. Changes that make no difference are taken too, because most lies matter only together. If runs are cheap, the descent
- *    ends by trying other inputs for each node, and the usual words for each node and round.
+ *    ends with a *sweep*, which tries other inputs for each node, and other words for each node and round.
  * 3. The best script of each rate descends once more, on many trials, and loses the lies that make no difference.
  */
 import { distinct } from '../../../../util/collections.js';
@@ -40,11 +40,17 @@ const TRIALS = { estimate: 128, cheapPolish: 340, costlyPolish: 80, cheapChoice:
 /** The first trials of each silent script at a rate with loss. */
 const SILENT_TRIALS = 12;
 
+/** The first trials of each starting point of a protocol with signatures. */
+const SIGNED_TRIALS = 12;
+
 /** No other script can gain much on one that leaves so small a share of its runs harmless. */
 const HOPELESS = 0.01;
 
 /** Below this share of harmless runs at every rate, the budget shrinks with what is left to gain. */
 const FULL_EFFORT_SHARE = 0.1;
+
+/** The last descents of a rate stop after this share of the budget for its turns, which matters where states seldom repeat. */
+const POLISH_SHARE = 0.5;
 
 /** In a grid with more rates, one without turns gets no last descent, because its neighbours' scripts are good enough. */
 const MOST_POLISHED_RATES = 12;
@@ -68,6 +74,8 @@ export interface Field {
   /** Starting points for each rate, and further ones that count only if they break the protocol without loss. */
   readonly planned: readonly Draft[];
   readonly drawn: readonly Draft[];
+  /** Whether a proof says that no script does harm without loss. */
+  readonly isProven: boolean;
   /** Whether each of `rates` gets only one turn, because the results are only starting points. */
   readonly isBrief?: boolean;
 }
@@ -104,6 +112,8 @@ export class LocalSearch {
   private readonly unsafe: UnsafeScenarios;
   private highestUnsafeShare = 0;
   private reportedWork: number;
+  /** The `work` at which the current stage tries no more scripts. */
+  private deadline = Infinity;
 
   /** @param unsafe gets scripts that make a run unsafe */
   constructor(runs: Runs, writer: DraftWriter, random: Random, unsafe: UnsafeScenarios) {
@@ -116,11 +126,11 @@ export class LocalSearch {
 
   /** @param exact has the last word without loss, where one run decides between 0% and 100% */
   *run(field: Field, exact: LocalSearch): Work<Found> {
-    const { lossless, setups, rates, silent, known, planned, drawn, isBrief } = field;
+    const { lossless, setups, rates, silent, known, planned, drawn, isProven, isBrief } = field;
     const { runs } = this;
     const { firstTrials, winners } = SHORTLIST.cast;
     const quiet = yield* this.select(silent, lossless, firstTrials, winners);
-    const breaking = yield* this.listBreaking([...known, ...planned, ...drawn], lossless);
+    const breaking = isProven ? [] : yield* this.listBreaking([...known, ...planned, ...drawn], lossless);
     const finalists = [
       ...quiet,
       ...known,
@@ -132,8 +142,9 @@ export class LocalSearch {
     const points: Point[] = [];
     const lossy = [...setups].filter(([, { system }]) => system.network.loss !== 0);
     const getsTurns = (rate: number): boolean => (runs.isCheap && !isBrief) || rates.includes(rate);
+    // No other silence can be worse than one that already leaves no harmless run.
     for (const [rate, setup] of lossy)
-      if (getsTurns(rate))
+      if (getsTurns(rate) && (yield* this.estimate(quiet.at(-1) as Draft, setup)) > 0)
         quiet.push(...(yield* this.select(silent, setup, SILENT_TRIALS, rates.includes(rate) ? winners : 1)));
     for (const [rate, setup] of lossy) {
       // Without traitors, nothing later improves on this choice.
@@ -156,11 +167,12 @@ export class LocalSearch {
       const open = searched
         .filter(({ share }) => share > HOPELESS)
         .sort((a, b) => measureWait(a) - measureWait(b));
-      const stake = Math.min(1, Math.max(...open.map(({ share }) => share)) / FULL_EFFORT_SHARE);
-      const isSpent = isBrief || runs.work - start >= stake * runs.getEffort(open.length).budget;
+      const budget = this.findBudget(open);
+      const isSpent = isBrief || runs.work - start >= budget;
       const point = open.find(({ turns }) => !isSpent || (turns === 0 && (isBrief || !runs.isCheap)));
       if (point === undefined) break;
       const guests = [...(point.turns === 0 ? planned : []), ...(point.turns % 2 === 0 ? breaking : [])];
+      this.allow(budget);
       yield* this.takeTurn(point, guests, listWinners());
     }
 
@@ -168,13 +180,19 @@ export class LocalSearch {
       const neighbours = [points[i - 1], points[i + 1]].flatMap((one) => one?.draft ?? []);
       const isPolished = point.share > HOPELESS && (point.hasTurns || setups.size <= MOST_POLISHED_RATES);
       const { setup } = point;
+      this.allow(POLISH_SHARE * this.findBudget([point]));
       const rivals = [point.silence, point.draft, ...listWinners()];
       const trials = this.scale(runs.isCheap ? TRIALS.cheapPolish : TRIALS.costlyPolish);
       for (const draft of isPolished && runs.isCheap ? takeUntried(point, neighbours) : [])
         rivals.push(yield* this.descend(draft, setup, trials / 4));
       const winner = yield* this.selectOne(rivals, setup, this.scale(TRIALS.estimate));
-      const polished = isPolished ? yield* this.descend(winner, setup, trials) : winner;
-      const lastTrials = runs.isCheap ? TRIALS.cheapChoice : 3 * trials;
+      let polished = isPolished ? yield* this.descend(winner, setup, trials) : winner;
+      if (isPolished && runs.isCheap) {
+        // A lie that makes no difference now may be what keeps another change from doing harm.
+        yield* this.load(yield* this.prune(polished, setup), setup, trials);
+        polished = yield* this.sweep(setup.system.nodes);
+      }
+      const lastTrials = runs.isCheap ? this.scale(TRIALS.cheapChoice) : 3 * trials;
       point.draft = yield* this.selectOne([point.silence, winner, polished], setup, lastTrials);
     }
     const drafts: Draft[] = [];
@@ -204,6 +222,21 @@ export class LocalSearch {
     if (this.isPauseDue) yield this.report();
     // Among equally harmful silent traitors, the slowest win.
     return { harmless, unsafe, delay: draft.cast.traitors.length > 0 && !hasLies(draft) ? delay : undefined };
+  }
+
+  /** Returns the `work` that the turns of these points may take. */
+  private findBudget(points: readonly Point[]): number {
+    const stake = Math.min(1, Math.max(...points.map(({ share }) => share)) / FULL_EFFORT_SHARE);
+    return stake * this.runs.getEffort(points.length).budget;
+  }
+
+  /** Starts a stage that may take this much `work`. */
+  private allow(work: number): void {
+    this.deadline = this.runs.work + work;
+  }
+
+  private get isOverdue(): boolean {
+    return this.runs.work > this.deadline;
   }
 
   private get isPauseDue(): boolean {
@@ -267,8 +300,11 @@ export class LocalSearch {
       // Equal inputs are an easy local optimum, so they get only one descent, from the worst silence.
       return drafts.some(isMixed) ? drafts.filter(isMixed) : drafts;
     };
+    // No descent finds the one moment at which a signed lie does harm, so the few guests that have it must not drop out by chance.
+    const signed = writer.vocabulary.hasSignatures ? guests : [];
     // Variants of the winners compete apart, since new splits show their strength only after a descent.
     let field = [
+      ...(yield* this.select(signed, setup, SIGNED_TRIALS, 1)),
       ...(yield* choose([...draw(TURN.fresh, [undefined]), ...guests], TURN.descents)),
       ...(yield* choose(draw(TURN.variants, [point.draft, random.pick(winners)]), 1)),
       ...(yield* choose(takeUntried(point, winners), 1)),
@@ -293,22 +329,29 @@ export class LocalSearch {
   }
 
   private *descend(start: Draft, setup: Setup, trials: number): Work<Draft> {
+    if (this.isOverdue) return start;
     const { runs, random, writer } = this;
     const { nodes } = setup.system;
     const slots = writer.vocabulary.starts.length * nodes;
     const changes = Math.min(runs.getEffort(1).changes, CHANGES_PER_SLOT * slots);
     yield* this.load(start, setup, trials);
-    for (let change = 0; change < changes; change++) {
+    for (let change = 0; change < changes && !this.isOverdue; change++) {
       let variant = writer.vary(runs.draft);
       while (random.chance(CHANCE_OF_MORE)) variant = writer.vary(variant);
       if (variant.cast === runs.draft.cast || isMixed(variant) || !isMixed(runs.draft)) runs.attempt(variant);
       if (this.isPauseDue) yield this.report();
     }
-    for (let node = 0; runs.isCheap && node < nodes; node++)
+    return runs.isCheap ? yield* this.sweep(nodes) : runs.draft;
+  }
+
+  private *sweep(nodes: number): Work<Draft> {
+    const { runs, writer } = this;
+    const slots = writer.vocabulary.starts.length * nodes;
+    for (let node = 0; node < nodes && !this.isOverdue; node++)
       for (const variant of writer.listRecasts(runs.draft, node))
         if (isMixed(variant) || !isMixed(runs.draft)) runs.attempt(variant);
     // The best lie in a round depends on the later ones, so the last come first.
-    for (let slot = runs.isCheap ? slots - 1 : -1; slot >= 0; slot--) {
+    for (let slot = slots - 1; slot >= 0 && !this.isOverdue; slot--) {
       for (const variant of writer.listAlternatives(runs.draft, Math.floor(slot / nodes), slot % nodes))
         runs.attempt(variant);
       if (this.isPauseDue) yield this.report();

@@ -40,6 +40,9 @@ const BUDGET = { perLink: 45, least: { builtIn: 10_000, own: 24_000 }, most: 40_
 /** That budget is for up to this many loss rates. With more, it grows in proportion, by at most this factor. */
 const WIDTH = { rates: 4, most: 2 };
 
+/** Once missing entries take more than this share of the work, fewer scripts get fewer trials. */
+const MOST_LEARNING = 0.7;
+
 /** Runs are judged by the tally of their decisions once this many have confirmed that the tally settles the verdict. */
 const CONFIRMATIONS = 300;
 
@@ -62,8 +65,10 @@ export class StoredRuns implements Runs {
   readonly isCheap = true;
   witness: Draft | null = null;
   /** Whether a property has read more of a node than its decisions. */
-  readsStates = false;
+  private readsStates = false;
   private lookUps = 0;
+  /** The cost of the missing entries, with their handlers. */
+  private learning = 0;
   private readonly model: Lockstep;
   private readonly share: number;
   private readonly nodes: number;
@@ -99,7 +104,7 @@ export class StoredRuns implements Runs {
   }
 
   get work(): number {
-    return (this.lookUps + COSTS.handler * this.model.arena.cache.misses) / COSTS.trial;
+    return (this.lookUps + this.learning) / COSTS.trial;
   }
 
   get draft(): Draft {
@@ -112,7 +117,8 @@ export class StoredRuns implements Runs {
       BUDGET.least[specifications.has(this.model.arena.problem.system.outcomes) ? 'builtIn' : 'own'];
     const width = Math.min(WIDTH.most, Math.max(1, rates / WIDTH.rates));
     const budget = this.share * width * Math.min(BUDGET.most, Math.max(least, wanted));
-    return { budget, scale: Math.min(1, Math.sqrt(this.share)), changes: Infinity };
+    const ease = Math.min(1, (1 - this.learning / (this.lookUps + this.learning)) / (1 - MOST_LEARNING));
+    return { budget, scale: Math.min(1, Math.sqrt(this.share * ease)), changes: Infinity };
   }
 
   load(draft: Draft, setup: Setup, trials: number, seed: number): Harm {
@@ -333,8 +339,10 @@ export class StoredRuns implements Runs {
         draw = getNextDraw(draw);
       }
     }
-    this.lookUps += COSTS.entry;
-    return model.learn({ state: states[at + to] as number, key, round, to }, heard, traitors, words);
+    const { misses } = model.arena.cache;
+    const next = model.learn({ state: states[at + to] as number, key, round, to }, heard, traitors, words);
+    this.learning += COSTS.entry + COSTS.handler * (model.arena.cache.misses - misses);
+    return next;
   }
 
   private judge(at: number, hash: number): number {
@@ -345,7 +353,7 @@ export class StoredRuns implements Runs {
       const { end } = (
         states[cast.traitors.includes(node) ? start : (this.tried.states[at + node] as number)] as NodeState
       ).local;
-      return readsStates ? end : new WatchedEnd(end, this);
+      return readsStates ? end : this.watch(end);
     });
     const system = arena.buildSystem(cast);
     const { success, unsafe } = judgeEnd(this.setup.criterion, system, markStoppedNodes(system, { nodes }));
@@ -354,28 +362,13 @@ export class StoredRuns implements Runs {
     if (this.readsStates) this.doubts = Infinity;
     return readsStates === this.readsStates ? this.verdicts.add(this.castHash, hash, verdict) : verdict;
   }
-}
 
-/** Reports whether a property reads more than the decisions. */
-class WatchedEnd implements NodeEnd {
-  readonly decided;
-  readonly decisions;
-  readonly crashed;
-  readonly byzantine;
-  readonly #end: NodeEnd;
-  readonly #reader: { readsStates: boolean };
-
-  constructor(end: NodeEnd, reader: { readsStates: boolean }) {
-    this.decided = end.decided;
-    this.decisions = end.decisions;
-    this.crashed = end.crashed;
-    this.byzantine = end.byzantine;
-    this.#end = end;
-    this.#reader = reader;
-  }
-
-  get state(): NodeEnd['state'] {
-    this.#reader.readsStates = true;
-    return this.#end.state;
+  /** Notes whether a property reads more than the decisions. */
+  private watch(end: NodeEnd): NodeEnd {
+    const get = (target: NodeEnd, key: keyof NodeEnd): unknown => {
+      this.readsStates ||= key === 'state';
+      return target[key];
+    };
+    return new Proxy(end, { get });
   }
 }

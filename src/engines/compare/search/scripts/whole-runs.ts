@@ -34,7 +34,7 @@ const MOST_CHANGES = 80;
 const MAX_MISSES = { count: 50_000, perStep: 0.2 };
 
 /** The cost of a step that misses the cache, and of one in a simulation, in steps that are found there. */
-const STEP_COSTS = { missed: 50, simulated: 5 };
+const STEP_COSTS = { missed: 100, simulated: 5 };
 
 /** Two scripts are compared after each batch of this many trials. */
 const BATCH = 4;
