@@ -75,10 +75,8 @@ function listCalls(build: Builder): Call[] {
     return [...values].filter((value) => value !== usual).map((value) => ({ ...base, [name]: value }));
   });
   const defaults = 'signatures' in base ? { signatures: 'symbolic' } : {};
-  return [
-    ...calls,
-    ...[defaults, { ...base, delay: 'uniform:1:3' }, ...varied].filter((call) => attempt(() => build(call))),
-  ];
+  const isAccepted = (call: Call) => attempt(() => sample(build(call), { trials: 1 }));
+  return [...calls, ...[defaults, { ...base, delay: 'uniform:1:3' }, ...varied].filter(isAccepted)];
 }
 
 /** The outcome of `sample` that `compare` calls success. */
