@@ -215,6 +215,11 @@ export class DraftWriter {
       .map((input) => ({ cast: { traitors, inputs: inputs.with(node, input) }, words }));
   }
 
+  equalizeInputs({ cast, words }: Draft): Draft {
+    const [side] = this.drawSides();
+    return { cast: this.assignInputs(cast.traitors, () => side as number), words };
+  }
+
   /** Draws one or two values, and gives them to the nodes at random. */
   drawCast(traitors: readonly number[]): Cast {
     const [sides, share] = [this.drawSides(), this.random.fraction()];

@@ -22,8 +22,11 @@ import { type DraftWriter, isMixed, toScript } from './drafts.js';
 import { type Draft, hasLies, MOST_TRIALS, type Runs } from './runs.js';
 import type { Word } from './vocabulary.js';
 
-/** The splits of a turn, their first trials, and how many fresh ones descend. */
-const TURN = { fresh: 100, variants: 40, drawTrials: 5, descents: 3 };
+/** The splits of a turn, their first trials, how many fresh ones descend, and which turns give all nodes the same input. */
+const TURN = { fresh: 100, variants: 40, drawTrials: 5, descents: 3, equalEvery: 4 };
+
+/** A small protocol could afford more turns at one rate, but they seldom find anything. */
+const MOST_TURNS = 16;
 
 /** The trials of a turn's first descents. Each later descent has twice as many. */
 const FIRST_TRIALS = { cheap: 32, costly: 20, least: 8 };
@@ -169,7 +172,8 @@ export class LocalSearch {
         .sort((a, b) => measureWait(a) - measureWait(b));
       const budget = this.findBudget(open);
       const isSpent = isBrief || runs.work - start >= budget;
-      const point = open.find(({ turns }) => !isSpent || (turns === 0 && (isBrief || !runs.isCheap)));
+      const allowedTurns = isSpent ? Number(isBrief || !runs.isCheap) : MOST_TURNS;
+      const point = open.find(({ turns }) => turns < allowedTurns);
       if (point === undefined) break;
       const guests = [...(point.turns === 0 ? planned : []), ...(point.turns % 2 === 0 ? breaking : [])];
       this.allow(budget);
@@ -297,7 +301,8 @@ export class LocalSearch {
       this.select(drafts, setup, Math.max(3, this.scale(TURN.drawTrials)), count);
     const draw = (count: number, parents: readonly (Draft | undefined)[]): Draft[] => {
       const drafts = Array.from({ length: this.scale(count) }, () => writer.draw(random.pick(parents)));
-      // Equal inputs are an easy local optimum, so they get only one descent, from the worst silence.
+      // Equal inputs are an easy local optimum, so they get one descent from the worst silence, and later turns of their own.
+      if ((point.turns + 1) % TURN.equalEvery === 0) return drafts.map((one) => writer.equalizeInputs(one));
       return drafts.some(isMixed) ? drafts.filter(isMixed) : drafts;
     };
     // No descent finds the one moment at which a signed lie does harm, so the few guests that have it must not drop out by chance.
