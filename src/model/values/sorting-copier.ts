@@ -27,7 +27,9 @@ export const areSorted = (keys: readonly string[]): boolean =>
   isIndex(keys.at(-1) ?? '0') || !keys.some((key, i) => i > 0 && isOutOfOrder(keys[i - 1] as string, key));
 
 /** A spread is several times slower once it has met dictionaries of many shapes, and so is adding the entries one by one. */
-const copyDictionary = (object: Fields): Fields => Object.assign({}, object);
+const copyDictionary = (object: Fields): Fields =>
+  // An assignment to __proto__ would add no entry.
+  Object.hasOwn(object, '__proto__') ? { ...object } : Object.assign({}, object);
 
 /** The objects that the current call of `copyTree` has met. */
 let visited: object[] = [];
