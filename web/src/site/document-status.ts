@@ -1,5 +1,5 @@
-/** Shows which document is open, in the title of the browser's tab, and whether it is saved, in the page's header. */
-import type { Application, ToolbarRegistry } from '../page/jupyterlab.js';
+/** Shows which document is open, in the title of the browser's tab, and whether all are saved, in the page's header. */
+import type { Application, DocumentContext, ToolbarRegistry } from '../page/jupyterlab.js';
 import { getSharedModule } from '../page/shared-modules.js';
 
 export async function createDocumentStatusPlugin(id: string): Promise<object> {
@@ -14,10 +14,17 @@ export async function createDocumentStatusPlugin(id: string): Promise<object> {
       // web/build/site.mjs puts this item in the place of "Last Checkpoint", which automatic saves do not renew.
       toolbars.addFactory('TopBar', 'save-state', () => new Widget({ node }));
 
+      // The application in lab/ may have more documents open than the one in front.
+      const listDocuments = (): DocumentContext[] =>
+        [...shell.widgets('main')].flatMap(({ context }) =>
+          context && !context.isDisposed ? [context] : [],
+        );
       const update = (): void => {
+        const documents = listDocuments();
+        const state = documents.some(({ model }) => model.dirty) ? 'Unsaved changes' : 'All changes saved';
+        node.textContent = documents.length > 0 ? state : '';
         const context = shell.currentWidget?.context;
         if (context === undefined) return;
-        node.textContent = context.model.dirty ? 'Unsaved changes' : 'All changes saved';
         // A browser also names a print after the title, and collapses its spaces.
         const name = context.path.replace(/^.*\/|\.ipynb$/g, '');
         const title = name.replace(/\s+/g, ' ').trim();
@@ -25,8 +32,8 @@ export async function createDocumentStatusPlugin(id: string): Promise<object> {
       };
       const follow = (): void => {
         // A signal ignores a second connection of the same function.
-        shell.currentWidget?.context?.pathChanged.connect(update);
-        shell.currentWidget?.context?.model.stateChanged.connect(update);
+        for (const { pathChanged, disposed, model } of listDocuments())
+          for (const signal of [pathChanged, disposed, model.stateChanged]) signal.connect(update);
         update();
       };
       shell.currentChanged.connect(follow);
