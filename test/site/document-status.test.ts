@@ -1,4 +1,5 @@
 /** The header of the application in lab/, which can have several documents open. */
+// @module-tag isolated
 import { afterEach, expect, test, vi } from 'vitest';
 import { createDocumentStatusPlugin } from '../../web/src/site/document-status.ts';
 
