@@ -16,8 +16,8 @@ interface Rules {
   receive(me: Voter, heard: Heard, round: number): void;
 }
 
-/** The inputs, and for each round what the traitor tells each node, with '-' for silence. */
-type KnownAttack = readonly [loss: number, traitor: number, inputs: string, lies: string];
+/** The inputs, and for each round what the traitor tells each node, with '-' for silence. Without lies, it speaks when the rules say so. */
+type KnownAttack = readonly [loss: number, traitor: number, inputs: string, lies?: string];
 
 const count = (heard: Heard, bit: number) => heard.filter((one) => one === bit).length;
 
@@ -42,25 +42,38 @@ const threeVotes: Rules = {
   },
 };
 
-const buildVotes = ({ nodes }: { nodes: number }) =>
-  system({
-    nodes,
-    role: inRounds({
-      rounds: threeVotes.rounds,
-      values: [0, 1],
-      state: ({ input }) => ({ bit: input, isSure: false }),
-      send: (me) => me.bit,
-      receive(me, heard, round, node) {
-        threeVotes.receive(me, heard, round);
-        if (round === threeVotes.rounds) node.decide(me.bit);
-      },
-    }),
-  });
+/** Two committees of three take turns in breaking ties. */
+const committees: Rules = {
+  rounds: 4,
+  speaks: (id, round) => round % 2 === 1 || Math.floor(id / 3) === round / 2 - 1,
+  receive(me, heard, round) {
+    const lead = count(heard, 1) - count(heard, 0);
+    if (lead !== 0 && (round % 2 === 1 || !me.isSure)) me.bit = Number(lead > 0);
+    if (round % 2 === 1) me.isSure = count(heard, me.bit) >= heard.length - 1;
+  },
+};
+
+const follow =
+  (rules: Rules) =>
+  ({ nodes }: { nodes: number }) =>
+    system({
+      nodes,
+      role: inRounds({
+        rounds: rules.rounds,
+        values: [0, 1],
+        state: ({ input }) => ({ bit: input, isSure: false }),
+        send: (me, round, node) => (rules.speaks(node.id, round) ? me.bit : null),
+        receive(me, heard, round, node) {
+          rules.receive(me, heard, round);
+          if (round === rules.rounds) node.decide(me.bit);
+        },
+      }),
+    });
 
 /** Returns how often the loyal nodes agree. Their inputs differ, so either decision is valid. */
 function runPlainLoop(rules: Rules, [loss, traitor, inputs, lies]: KnownAttack): number {
   const [trials, random] = [10_000, seedrandom.alea('1')];
-  const told = lies.split(' ').map((row) => [...row].map((one) => (one === '-' ? null : Number(one))));
+  const told = lies?.split(' ').map((row) => [...row].map((one) => (one === '-' ? null : Number(one))));
   let successes = 0;
   for (let trial = 0; trial < trials; trial++) {
     const nodes = [...inputs].map((bit) => ({ bit: Number(bit), isSure: false }));
@@ -68,7 +81,11 @@ function runPlainLoop(rules: Rules, [loss, traitor, inputs, lies]: KnownAttack):
       const said = nodes.map(({ bit }, id) => (rules.speaks(id, round) ? bit : null));
       for (const [to, me] of nodes.entries()) {
         const hear = (bit: number | null, from: number) =>
-          from === traitor ? (told[round - 1]?.[to] ?? null) : from !== to && random() < loss ? null : bit;
+          told && from === traitor
+            ? (told[round - 1]?.[to] ?? null)
+            : from !== to && random() < loss
+              ? null
+              : bit;
         rules.receive(me, said.map(hear), round);
       }
     }
@@ -91,7 +108,7 @@ const voteAttacks: KnownAttack[] = [
 test.each(
   [1, ...addForRelease(2, 3)].flatMap((seed) => [
     ['the phase king', 13, seed, phaseKing, king, kingAttacks] as const,
-    ['three votes', 7, seed, buildVotes, threeVotes, voteAttacks] as const,
+    ['three votes', 7, seed, follow(threeVotes), threeVotes, voteAttacks] as const,
   ]),
 )(
   'against %s with %i nodes and seed %i, the attack is near the best one known',
@@ -124,6 +141,14 @@ test.each([[range(0, 0.9, 0.1)], [[0.6]]])(
     expect(Math.abs(success.rate - findWorstFloodingCrash(4, 3, 0.6))).toBeLessThan(0.028);
   },
 );
+
+test('under loss, the crash is near the best one known, which needs particular inputs', () => {
+  captureWarnings();
+  const speaks = (id: number, round: number) => (id > 0 || round === 1) && committees.speaks(id, round);
+  const known = runPlainLoop({ ...committees, speaks }, [0.2, 0, '110001']);
+  const rows = compare(follow(committees), { nodes: 6, crashed: 1, loss: [0, 0.05, 0.1, 0.2] });
+  expect(rows[3]!.success.rate).toBeLessThan(known + 0.03);
+});
 
 test('among traitors that do no harm, the one that delays the decisions most wins', () => {
   captureWarnings();

@@ -2,7 +2,7 @@
 // @module-tag long
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { type GetCache, shareCache } from '../../../src/engines/compare/measure/known-steps.js';
+import { deferCache, type GetCache, shareCache } from '../../../src/engines/compare/measure/known-steps.js';
 import { TrialRunner } from '../../../src/engines/compare/measure/trials.js';
 import { type ComparedProtocol, resolveSettings } from '../../../src/engines/compare/options.js';
 import { buildSystem } from '../../../src/engines/compare/setup/build-system.js';
@@ -148,4 +148,15 @@ test('the loss rates of a built-in protocol share a cache, unless its roles may 
     ({ loss }: { loss: number }) => paxos({ loss, rounds: 1 + 10 * loss }),
   ])
     expect(share(setUpRates(protocol))).toBeUndefined();
+});
+
+test('a role of the user’s in a copy of a built-in system is still checked', () => {
+  const old = phaseKing({ nodes: 5 });
+  let calls = 0;
+  const impure = role<{ calls: number }, never, number>({ start: () => ({ calls: calls++ }) });
+  const roles = [...old.roles.slice(0, 4), impure];
+  const cache = deferCache({ system: { ...old, roles } } as Setup)();
+  expect(() => cache.fill(4, cache.unstarted(4), cache.event(4, { event: 'start' }))).toThrow(
+    'returned a different result',
+  );
 });

@@ -68,7 +68,10 @@ function haveSameSteps(a: System, b: System): boolean {
   );
 }
 
-/** Finds the call of a built-in experiment that made a system's roles, without its loss. Undefined if they may depend on the loss. */
+/**
+ * Finds the call of a built-in experiment that made a system's roles, without its loss. Undefined if they may depend on the loss, or if
+ * any of them may be the user's.
+ */
 function findBuiltInCall({ roles, faults }: System): { experiment: object; given: object } | undefined {
   const call = experimentCalls.get(originalRoles.get(roles) ?? roles);
   const specification = call && specifications.get(call.experiment);

@@ -88,9 +88,10 @@ export function* findScripts(
   if (!line.isAttackable || !(mayLie || searchesSilence)) return null;
   const traitors = mayLie && line.traitors > 0 ? capTraitors(lossless, line.traitors) : line.traitors;
   // An outcome of the user's may fail although every property holds.
-  const isProven = mayLie && (!line.isSearched || (hasProof && lossless.criterion.isSettledByProperties));
+  const withstandsLies =
+    mayLie && (!line.isSearched || (hasProof && lossless.criterion.isSettledByProperties));
   const rates = listCastRates(line);
-  const problem = { ...line, rates, traitors, casts, attacks, mayLie, isProven, searchesSilence };
+  const problem = { ...line, rates, traitors, casts, attacks, mayLie, withstandsLies, searchesSilence };
   try {
     return yield* searchScripts(problem);
   } catch (error) {
@@ -156,7 +157,8 @@ export function* measureCandidates(
   const tasks = points.map((point) => {
     const { fixed: casts, plans: attacks } = listCandidates(point);
     const loss = rates[point] as number;
-    return { recipe: line.recipe, stage: 'measure' as const, loss, point, casts, attacks, planTraitors: 0 };
+    const { recipe, traitors: mostCrashes } = line;
+    return { recipe, stage: 'measure' as const, loss, point, casts, attacks, planTraitors: 0, mostCrashes };
   });
   const results = yield* runTasks(line, line.cores, tasks);
   for (const { unsafe } of results) line.unsafe.addAll(unsafe);

@@ -24,7 +24,12 @@ const FEWEST_NEIGHBOURS = 16;
 /** A crash moves by at most this many crash points. */
 const FARTHEST_MOVE = 2;
 
-export function* descendCrashes(runner: TrialRunner, candidates: readonly Crashes[]): Work<Crashes> {
+/** @param most the most nodes that may crash */
+export function* descendCrashes(
+  runner: TrialRunner,
+  candidates: readonly Crashes[],
+  most: number,
+): Work<Crashes> {
   let [holder] = (yield* compete(runner, candidates, FINAL.cast)) as [Crashes];
   const earlier = runner.events;
   const pilot = FINAL.cast.firstTrials;
@@ -36,7 +41,7 @@ export function* descendCrashes(runner: TrialRunner, candidates: readonly Crashe
   const seen = new Set([JSON.stringify(holder)]);
   const isNew = (crashes: Crashes): boolean => seen.size < seen.add(JSON.stringify(crashes)).size;
   for (let pass = 0; pass < MOST_PASSES; pass++) {
-    const field = listNeighbours(runner, holder)
+    const field = listNeighbours(runner, holder, most)
       .filter(isNew)
       .slice(0, affordable / TRIALS.least);
     const firstTrials = Math.min(TRIALS.most, Math.floor(affordable / field.length));
@@ -49,8 +54,11 @@ export function* descendCrashes(runner: TrialRunner, candidates: readonly Crashe
   return holder;
 }
 
-/** Lists the cases with a nearby crash of the same node, then those with one other input, and then those in which another node crashes. */
-function listNeighbours(runner: TrialRunner, crashes: Crashes): Crashes[] {
+/**
+ * Lists the cases with a nearby crash of the same node, then those with one other input, those with a further crash, and those in which
+ * another node crashes.
+ */
+function listNeighbours(runner: TrialRunner, crashes: Crashes, most: number): Crashes[] {
   const { system, values } = runner.setup;
   const { cast, stops } = crashes;
   const faultFree = runner.crashes.prepare({ ...crashes, stops: [] }, true);
@@ -67,19 +75,20 @@ function listNeighbours(runner: TrialRunner, crashes: Crashes): Crashes[] {
       .filter((value) => !deepEqual(value, own))
       .map((value) => ({ ...crashes, cast: { ...cast, inputs: cast.inputs.with(node, value) } })),
   );
-  return [
-    ...move((node, stop) => node === stop.node),
-    ...otherInputs,
-    ...move((node) => stops.every((stop) => stop.node !== node)),
-  ];
+  const isUp = (node: number): boolean => stops.every((stop) => stop.node !== node);
+  const further = laterPoints
+    .filter(({ node, index }) => stops.length < most && isUp(node) && index <= FARTHEST_MOVE)
+    .flatMap((point) => listStops(point))
+    .map((stop) => ({ ...crashes, stops: [...stops, stop] }));
+  return [...move((node, stop) => node === stop.node), ...otherInputs, ...further, ...move(isUp)];
 }
 
 /** At its old point, a broadcast gains or loses a recipient. At another, it reaches nobody, one node, the same nodes or all. */
-function listStops({ node, index, recipients }: CrashPoint, old: Stop): Stop[] {
+function listStops({ node, index, recipients }: CrashPoint, old?: Stop): Stop[] {
   const toggle = (one?: number): number[] =>
-    recipients.filter((to) => old.reached.includes(to) !== (to === one));
+    recipients.filter((to) => (old?.reached.includes(to) ?? false) !== (to === one));
   const choices =
-    node === old.node && index === old.index
+    node === old?.node && index === old.index
       ? recipients.map(toggle)
       : [[], recipients.slice(0, 1), toggle(), recipients];
   return choices.map((reached) => ({ node, index, reached }));

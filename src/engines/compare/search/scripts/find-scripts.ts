@@ -41,7 +41,7 @@ export interface ScriptProblem
   /** Whether silent traitors get a search of their own for their inputs, before any with lies. */
   readonly searchesSilence: boolean;
   /** Whether a theorem or the exact search says that no lie does harm without loss. */
-  readonly isProven: boolean;
+  readonly withstandsLies: boolean;
   /** Gets the scripts that make a run unsafe. */
   readonly unsafe: UnsafeScenarios;
 }
@@ -233,7 +233,7 @@ class ScriptFinder {
   }
 
   private *searchOn(runs: Runs, { lossless, setups }: Setups): Work<Found> {
-    const { rates, casts, traitors, attacks, isProven, searchesSilence, unsafe } = this.problem;
+    const { rates, casts, traitors, attacks, withstandsLies, searchesSilence, unsafe } = this.problem;
     const { writer, hasLiars, recite } = this.words;
     const { plans } = lossless.settings;
     const search = this.createSearch(runs);
@@ -252,7 +252,7 @@ class ScriptFinder {
       known,
       planned: [],
       drawn: [],
-      isProven,
+      withstandsLies,
     };
 
     if (!hasLiars || (searchesSilence && !lossless.seeksHarm)) {
@@ -264,7 +264,7 @@ class ScriptFinder {
     writer.mayLie = true;
     this.planned ??= yield* recite(runs.isCheap && !this.mayHearOddLies ? 0 : plans);
     const isPromising = attacks.length > 0 || runs.isCheap;
-    const drawn = isProven
+    const drawn = withstandsLies
       ? []
       : [...writer.listSteadySplits(plans), ...draw(isPromising ? SPLITS.promising : SPLITS.usual)];
     return yield* search.run({ ...field, planned: this.planned, drawn }, exact);

@@ -52,7 +52,7 @@ const HOPELESS = 0.01;
 /** Below this share of harmless runs at every rate, the budget shrinks with what is left to gain. */
 const FULL_EFFORT_SHARE = 0.1;
 
-/** The last descents of a rate stop after this share of the budget for its turns, which matters where states seldom repeat. */
+/** The last descents of each rate stop after this share of the budget that it would have alone, which matters where states seldom repeat. */
 const POLISH_SHARE = 0.5;
 
 /** In a grid with more rates, one without turns gets no last descent, because its neighbours' scripts are good enough. */
@@ -78,7 +78,7 @@ export interface Field {
   readonly planned: readonly Draft[];
   readonly drawn: readonly Draft[];
   /** Whether a proof says that no script does harm without loss. */
-  readonly isProven: boolean;
+  readonly withstandsLies: boolean;
   /** Whether each of `rates` gets only one turn, because the results are only starting points. */
   readonly isBrief?: boolean;
 }
@@ -129,11 +129,13 @@ export class LocalSearch {
 
   /** @param exact has the last word without loss, where one run decides between 0% and 100% */
   *run(field: Field, exact: LocalSearch): Work<Found> {
-    const { lossless, setups, rates, silent, known, planned, drawn, isProven, isBrief } = field;
+    const { lossless, setups, rates, silent, known, planned, drawn, withstandsLies, isBrief } = field;
     const { runs } = this;
     const { firstTrials, winners } = SHORTLIST.cast;
     const quiet = yield* this.select(silent, lossless, firstTrials, winners);
-    const breaking = isProven ? [] : yield* this.listBreaking([...known, ...planned, ...drawn], lossless);
+    const breaking = withstandsLies
+      ? []
+      : yield* this.listBreaking([...known, ...planned, ...drawn], lossless);
     const finalists = [
       ...quiet,
       ...known,
@@ -145,9 +147,8 @@ export class LocalSearch {
     const points: Point[] = [];
     const lossy = [...setups].filter(([, { system }]) => system.network.loss !== 0);
     const getsTurns = (rate: number): boolean => (runs.isCheap && !isBrief) || rates.includes(rate);
-    // No other silence can be worse than one that already leaves no harmless run.
     for (const [rate, setup] of lossy)
-      if (getsTurns(rate) && (yield* this.estimate(quiet.at(-1) as Draft, setup)) > 0)
+      if (getsTurns(rate) && !(yield* this.isWorst(quiet.at(-1) as Draft, setup)))
         quiet.push(...(yield* this.select(silent, setup, SILENT_TRIALS, rates.includes(rate) ? winners : 1)));
     for (const [rate, setup] of lossy) {
       // Without traitors, nothing later improves on this choice.
@@ -172,10 +173,11 @@ export class LocalSearch {
         .sort((a, b) => measureWait(a) - measureWait(b));
       const budget = this.findBudget(open);
       const isSpent = isBrief || runs.work - start >= budget;
-      const allowedTurns = isSpent ? Number(isBrief || !runs.isCheap) : MOST_TURNS;
-      const point = open.find(({ turns }) => turns < allowedTurns);
+      const leastTurns = isBrief || !runs.isCheap ? 1 : 0;
+      const point = open.find(({ turns }) => turns < (isSpent ? leastTurns : MOST_TURNS));
       if (point === undefined) break;
       const guests = [...(point.turns === 0 ? planned : []), ...(point.turns % 2 === 0 ? breaking : [])];
+      // A turn that has begun is finished, unless it alone would take more than the budget.
       this.allow(budget);
       yield* this.takeTurn(point, guests, listWinners());
     }
@@ -191,7 +193,7 @@ export class LocalSearch {
         rivals.push(yield* this.descend(draft, setup, trials / 4));
       const winner = yield* this.selectOne(rivals, setup, this.scale(TRIALS.estimate));
       let polished = isPolished ? yield* this.descend(winner, setup, trials) : winner;
-      if (isPolished && runs.isCheap) {
+      if (isPolished && runs.isCheap && !this.isOverdue) {
         // A lie that makes no difference now may be what keeps another change from doing harm.
         yield* this.load(yield* this.prune(polished, setup), setup, trials);
         polished = yield* this.sweep(setup.system.nodes);
@@ -259,6 +261,12 @@ export class LocalSearch {
 
   private *estimate(draft: Draft, setup: Setup): Work<number> {
     return (yield* this.load(draft, setup, TRIALS.estimate)).harmless / TRIALS.estimate;
+  }
+
+  /** No script can be worse than one whose runs all fail and are unsafe. */
+  private *isWorst(draft: Draft, setup: Setup): Work<boolean> {
+    const { harmless, unsafe } = yield* this.load(draft, setup, TRIALS.estimate);
+    return harmless === 0 && unsafe === TRIALS.estimate;
   }
 
   /** Keeps the most harmful scripts, by successive halving. Earlier ones win ties. */
