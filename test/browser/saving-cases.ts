@@ -550,6 +550,15 @@ export function describeSaving({ getTab, fillStorage }: SavingSetup): void {
       expect(await read()).toContain('// start AAA again');
     });
 
+    test('that duplicates an open notebook includes the words that were just typed', async () => {
+      await start('start');
+      const copy = await first.evaluate<string>(`{
+        ${CONTEXT}.model.sharedModel.cells[0].setSource('// last words');
+        ${CONTENTS}.copy('${path}', '${folder}').then(({ path }) => path);
+      }`);
+      expect(await readSources(copy)).toEqual(['// last words']);
+    });
+
     test('that deletes a blank notebook or a backup keeps nothing', async () => {
       await write(path, createCells('start'));
       await write(`${folder}/blank.ipynb`, createNotebook(''));
