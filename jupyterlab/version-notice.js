@@ -50,7 +50,7 @@ export class VersionNotice {
     const { name } = this.saver;
     const subject = length > 1 ? `${length} cells in ${name} now have` : `A cell in ${name} now has`;
     this.notice.show(
-      `${subject} two versions of some lines. Delete the one that you do not need.`,
+      `${subject} two versions of some lines. Keep what you need, and delete the rest.`,
       'Edit the cell',
       () => this.editNextCell(),
     );
