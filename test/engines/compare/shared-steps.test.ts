@@ -155,7 +155,7 @@ test('a role of the user’s in a copy of a built-in system is still checked', (
   let calls = 0;
   const impure = role<{ calls: number }, never, number>({ start: () => ({ calls: calls++ }) });
   const roles = [...old.roles.slice(0, 4), impure];
-  const cache = deferCache({ system: { ...old, roles } } as Setup)();
+  const cache = deferCache({ system: { ...old, roles } } as unknown as Setup)();
   expect(() => cache.fill(4, cache.unstarted(4), cache.event(4, { event: 'start' }))).toThrow(
     'returned a different result',
   );
