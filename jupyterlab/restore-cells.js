@@ -76,13 +76,7 @@ function listEntries(model, removals) {
     if (lost === 'text' || lost === 'cell') listed.set(id, source);
     return true;
   };
-  // A tab in the background keeps a deleted cell too, but later, and without the words that it has not seen.
-  const deleted = removals.filter(({ lost }) => lost === 'cell').map(({ cell }) => cell);
-  const isPartOfDeleted = (/** @type {Removal} */ { cell: { id, source }, lost }) =>
-    lost === 'cell' && deleted.some((other) => other.id === id && isPartOf(source, other.source));
-  const newestFirst = removals
-    .filter((removal) => isMissing(removal) && !isPartOfDeleted(removal))
-    .sort((a, b) => b.time.localeCompare(a.time));
+  const newestFirst = removals.filter(isMissing).sort((a, b) => b.time.localeCompare(a.time));
   /** @type {Map<string, Entry>} */
   const groups = new Map();
   for (const removal of newestFirst.filter(addsText)) {
@@ -97,8 +91,14 @@ function listEntries(model, removals) {
     );
     repeats.set(key, [...(repeats.get(key) ?? []), entry]);
   }
-  // A game that a restore has replaced comes last. Otherwise restoring the first entry twice would undo the first restore.
-  const rank = (/** @type {Entry[]} */ entries) => Number(entries.some(([{ byRestoring }]) => byRestoring));
+  // A tab in the background keeps a deleted cell too, but later, and without the words that it has not seen. Such a version comes
+  // last. It is still listed, because it may be a correction, as from -1 to 1.
+  const deleted = removals.filter(({ lost }) => lost === 'cell').map(({ cell }) => cell);
+  const isPartOfDeleted = (/** @type {Removal} */ { cell: { id, source }, lost }) =>
+    lost === 'cell' && deleted.some((other) => other.id === id && isPartOf(source, other.source));
+  // So does a game that a restore has replaced. Otherwise restoring the first entry twice would undo the first restore.
+  const rank = (/** @type {Entry[]} */ entries) =>
+    Number(entries.some((entry) => entry[0].byRestoring || entry.every(isPartOfDeleted)));
   return [...repeats.values()].sort((a, b) => rank(a) - rank(b)).flatMap((entries) => entries.slice(0, 1));
 }
 

@@ -320,6 +320,19 @@ export function describeSaving({ getTab, fillStorage }: SavingSetup): void {
       await expectSaved(['// a\nslip', '// b\nslip']);
     });
 
+    test('offers a deleted correction that only lacks a sign of an earlier answer', async () => {
+      await start('a', 'b');
+      const change = (code: string) =>
+        first.evaluate(`${CONTEXT}.model.sharedModel.${code}, ${CONTEXT}.save()`);
+      await change("cells[0].setSource('x = -1')");
+      await change('deleteCell(0)');
+      await restore(first, 'Deleted cell: x = -1');
+      await change("cells[0].setSource('x = 1')");
+      await change('deleteCell(0)');
+      await restore(first, 'Deleted cell: x = 1');
+      await expectSaved(['x = 1', '// b']);
+    });
+
     test('keeps only the last cleared output of a cell, and leaves its text alone', async () => {
       await start('start');
       for (const text of ['first run', 'second run', 'third run']) {
