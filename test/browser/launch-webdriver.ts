@@ -16,11 +16,12 @@ interface Launch {
   readonly capabilities: object;
 }
 
-const prepareFirefox = (downloads: string): Launch => ({
+const prepareFirefox = (downloads: string, proxy: string): Launch => ({
   // By default the second port is fixed, and two runs would compete for it.
   command: [requireProgram('geckodriver'), '--websocket-port=0'],
   capabilities: {
     browserName: 'firefox',
+    proxy: { proxyType: 'manual', httpProxy: proxy, sslProxy: proxy, noProxy: ['127.0.0.1'] },
     'moz:firefoxOptions': {
       binary: requireProgram('firefox'),
       args: ['-headless'],
@@ -35,7 +36,7 @@ const prepareFirefox = (downloads: string): Launch => ({
   },
 });
 
-function prepareWebKit(downloads: string): Launch {
+function prepareWebKit(downloads: string, proxy: string): Launch {
   const settings = folderWith({ 'user-dirs.dirs': `XDG_DOWNLOAD_DIR="${downloads}"\n` });
   return {
     // WebKitGTK has no headless mode.
@@ -54,7 +55,9 @@ function prepareWebKit(downloads: string): Launch {
       NO_AT_BRIDGE: '1',
       WEBKIT_DISABLE_COMPOSITING_MODE: '1',
     },
-    capabilities: { browserName: 'MiniBrowser' },
+    // With `noProxy`, WebKitGTK 2.50 reads invalid memory and sometimes crashes as it starts, and its driver then waits forever.
+    // So plain HTTP, which our server needs, gets no proxy.
+    capabilities: { browserName: 'MiniBrowser', proxy: { proxyType: 'manual', sslProxy: proxy } },
   };
 }
 
@@ -63,7 +66,7 @@ export type BrowserName = keyof typeof BROWSERS;
 
 /** Starts a browser that saves its downloads in the folder `downloads`, and ends with the current test. */
 export async function launchWebDriver(name: BrowserName, downloads: string): Promise<WebDriver> {
-  const { command, env, capabilities } = BROWSERS[name](downloads);
+  const { command, env, capabilities } = BROWSERS[name](downloads, await startRefusingProxy());
   const [program, ...args] = command;
   // Not an ephemeral port, which another program could get while the display starts.
   const [port] = await freePorts(1);
@@ -94,7 +97,6 @@ export async function launchWebDriver(name: BrowserName, downloads: string): Pro
     .usingServer(url)
     .withCapabilities({
       ...capabilities,
-      proxy: await startRefusingProxy(),
       timeouts: { script: PATIENCE, pageLoad: PATIENCE },
     })
     .build();
@@ -117,11 +119,10 @@ function awaitReply<Reply>(reply: Promise<Reply>, problem: string, readLog: () =
   });
 }
 
-/** Returns the settings of a proxy that keeps the browser's own services, such as updates, off the network. */
-async function startRefusingProxy(): Promise<object> {
+/** Returns the address of a proxy that keeps the browser's own services, such as updates, off the network. */
+async function startRefusingProxy(): Promise<string> {
   const proxy = createServer((socket) => socket.destroy());
   await once(proxy.listen(0, '127.0.0.1'), 'listening');
-  const address = `127.0.0.1:${(proxy.address() as AddressInfo).port}`;
   onTestFinished(() => void proxy.close());
-  return { proxyType: 'manual', httpProxy: address, sslProxy: address, noProxy: ['127.0.0.1'] };
+  return `127.0.0.1:${(proxy.address() as AddressInfo).port}`;
 }
