@@ -55,7 +55,7 @@ export async function restoreCells(model, removals, { Dialog, showDialog, Widget
 }
 
 /**
- * Groups the removals that the notebook still lacks, newest first. Each appears once, although several tabs may have kept it.
+ * Groups the removals that the notebook still lacks, mostly newest first. Each appears once, although several tabs may have kept it.
  * @param {Lab} model
  * @param {Removal[]} removals
  * @returns {Entry[]}
@@ -96,7 +96,7 @@ function listEntries(model, removals) {
   const deleted = removals.filter(({ lost }) => lost === 'cell').map(({ cell }) => cell);
   const isPartOfDeleted = (/** @type {Removal} */ { cell: { id, source }, lost }) =>
     lost === 'cell' && deleted.some((other) => other.id === id && isPartOf(source, other.source));
-  // So does a game that a restore has replaced. Otherwise restoring the first entry twice would undo the first restore.
+  // A game that a restore has replaced also comes last. Otherwise restoring the first entry twice would undo the first restore.
   const rank = (/** @type {Entry[]} */ entries) =>
     Number(entries.some((entry) => entry[0].byRestoring || entry.every(isPartOfDeleted)));
   return [...repeats.values()].sort((a, b) => rank(a) - rank(b)).flatMap((entries) => entries.slice(0, 1));
@@ -116,7 +116,7 @@ const describeGame = ({ outputs = [] }) =>
 function createChooser(entries) {
   const list = Object.assign(document.createElement('select'), {
     size: 8,
-    ariaLabel: 'What was removed, newest first',
+    ariaLabel: 'What was removed',
   });
   list.append(...entries.map((entry) => new Option(summarize(entry))));
   const preview = Object.assign(document.createElement('pre'), { tabIndex: 0 });
