@@ -56,7 +56,7 @@ const RELEASES: Release[] = [
     copied: { '03-fault-tolerance.ipynb': ['often-loss', 'deputy-matrix', 'relaying-repair'] },
     edited: 'often-loss',
     ownCode: "show(judgedRun(deputy, { candidate: 'relaying', claim: 'termination', fault: 'one crash' }));",
-    expected: 'one loss, and A may crash',
+    expected: '>A may crash</th>',
   },
 ];
 
