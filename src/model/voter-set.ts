@@ -18,7 +18,7 @@ export function withVoter(voters: Voters, node: number): Voters {
   let place = voters.length;
   while (place > 0 && (voters[place - 1] as number) >= node) place--;
   if (voters[place] === node) return voters;
-  // The methods of a frozen array are several times slower than this loop.
+  // A loop, because slicing and spreading the frozen array stood out in profiles of the built-in protocols.
   const result: number[] = [];
   for (let i = 0; i <= voters.length; i++)
     result.push(i === place ? node : (voters[i < place ? i : i - 1] as number));
