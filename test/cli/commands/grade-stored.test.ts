@@ -38,6 +38,28 @@ test.each(['448cc3d1', '5e66c656', '303dc9c1', '89d26a80'])(
   },
 );
 
+test('a course that commit 8b46bd2c stored keeps its confirmations, its downloaded marks and the times of its versions', async () => {
+  const files = readPackedFile<string>('8b46bd2c', 'downloaded-marks.json.gz');
+  const merged = Object.keys(files).find((path) => /^overrides\.merged.*marks$/.test(path)) as string;
+  const course = folderWith({
+    ...files,
+    // The teacher has cleared Ada's mark, and its download arrives a second time.
+    'overrides.csv': files['overrides.csv']?.replace('#W.2,3,', '#W.2,,') as string,
+    'again.marks': files[merged] as string,
+  });
+  expect((await called(['grade', course, '--workers', '1'])).code).toBe(0);
+  expect([...csvParse(readFileSync(join(course, 'results/totals.csv'), 'utf8'))]).toMatchObject([
+    { student: 'ada', 'awaiting the teacher': '#W.2' },
+    { student: 'bob', total: '6' },
+    { student: 'cyd', 'awaiting the teacher': '#4.1' },
+  ]);
+
+  const release = async () => (await called(['course', 'release', course, '--to', folderWith({})])).code;
+  expect(await release()).toBe(0);
+  rmSync(join(course, 'confirmed.json'));
+  expect(await release()).toBe(2);
+});
+
 test('the individual copies that commit 89d26a80 stored are the same when `course release` writes them again', async () => {
   const files = readPackedFile<string>('89d26a80', 'course.json.gz');
   const course = folderWith(files);
