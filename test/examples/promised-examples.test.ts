@@ -7,7 +7,7 @@ import { pathToFileURL } from 'node:url';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { readPackedFile } from '../support/releases.js';
 import { collectDiagnostics, importedBy, runExample } from './expected-values.js';
-import { repository } from './markdown-pages.js';
+import { pages, readPage, repository } from './markdown-pages.js';
 
 /** The examples that need one of the changelog's steps, with the text that it replaces. */
 const UPGRADES: Record<string, [string, string]> = {
@@ -18,9 +18,14 @@ const UPGRADES: Record<string, [string, string]> = {
   'docs/api/experiments.md:2003': ['crashed, loss', 'down: crashed, loss'],
 };
 
-const examples = Object.entries(readPackedFile<string>('b4d12627', 'examples.json.gz')).map(
-  ([place, code]) => [place, UPGRADES[place] ? code.replace(...UPGRADES[place]) : code] as const,
-);
+const manual = pages.map(readPage).join('\n');
+
+/** docs-pages.test.ts runs the examples that the manual still has word for word. */
+const isInManual = (code: string): boolean => manual.includes(`\n\`\`\`ts\n${code}\`\`\`\n`);
+
+const examples = Object.entries(readPackedFile<string>('b4d12627', 'examples.json.gz'))
+  .filter(([, code]) => !isInManual(code))
+  .map(([place, code]) => [place, UPGRADES[place] ? code.replace(...UPGRADES[place]) : code] as const);
 const getFile = (place: string) => join(repository, 'test', 'examples', `${place.replace(/\W/g, '-')}.ts`);
 
 const { resolve } = createRequire(join(repository, 'package.json'));
