@@ -22,7 +22,7 @@ export async function benchTyping(): Promise<void> {
   printRow('CPU milliseconds', 'per key', 'per pause');
   const folder = mkdtempSync(join(tmpdir(), 'quorumlab-typing-'));
   copyFileSync(join(root, 'notebooks', NOTEBOOK), join(folder, NOTEBOOK));
-  const lab = await startLab(folder, { rehearse: false });
+  const lab = await startLab(folder);
   await measureTyping('JupyterLab', await lab.open(NOTEBOOK)).finally(() => lab.close());
   rmSync(folder, { recursive: true });
   const served = await openSite();

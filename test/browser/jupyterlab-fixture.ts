@@ -5,7 +5,6 @@ import { join, resolve } from 'node:path';
 import type { Page } from 'playwright-core';
 import { waitUntilListening } from '../../scripts/lib/start-jupyterlab.mjs';
 import { PATIENCE } from '../patience.ts';
-import { runsReleaseTier } from '../support/release-tier.ts';
 import { openBrowser, POLLING_MS } from './launch-browser.ts';
 
 /* Runs a real JupyterLab in Chromium, for end-to-end tests of the workbook. */
@@ -31,7 +30,7 @@ export interface Lab {
 }
 
 export interface LabOptions {
-  /** Whether new kernels rehearse, as a user's do. That takes seconds, so it is the default only in the release tier. */
+  /** Whether new kernels rehearse, as a user's do. That takes seconds for each kernel, so by default they do not. */
   readonly rehearse?: boolean;
   /** Whether the server has the contents manager of `npm start`. By default it has Jupyter's, as on a JupyterHub. */
   readonly hasOwnManager?: boolean;
@@ -80,7 +79,7 @@ export interface LabServer {
 /** Starts JupyterLab on `folder`, bound to loopback with a token. */
 export async function startServer(
   folder: string,
-  { rehearse = runsReleaseTier, hasOwnManager = false }: LabOptions = {},
+  { rehearse = false, hasOwnManager = false }: LabOptions = {},
 ): Promise<LabServer> {
   const home = mkdtempSync(join(tmpdir(), 'quorumlab-lab-'));
   const server = spawn(

@@ -11,7 +11,7 @@ import { paxosRound } from '../../src/experiments/paxos/paxos.js';
 import { type Cell, getSource } from '../../src/jupyter/notebook.js';
 import { folder as committed, notebooks, root, runInBrowser } from '../notebooks/load-notebooks.js';
 import { PATIENCE } from '../patience.js';
-import { chooseByTier } from '../support/release-tier.js';
+import { chooseByTier, runsReleaseTier } from '../support/release-tier.js';
 import { readPackedFile } from '../support/releases.js';
 import { type Lab, openDocument, runAllCells, startLab, waitUntilRestored } from './jupyterlab-fixture.js';
 import {
@@ -42,7 +42,7 @@ beforeAll(async () => {
   mkdirSync(artifacts, { recursive: true });
   // Inside the project, where cells find the library.
   folder = mkdtempSync(join(artifacts, 'live-'));
-  lab = await startLab(folder);
+  lab = await startLab(folder, { rehearse: runsReleaseTier });
 });
 
 afterAll(async () => {

@@ -1,4 +1,4 @@
-/** What students do to their notebooks without ever saving. The same cases run in JupyterLab and on the site. */
+/** What students do to their notebooks without ever saving. The cases that depend on the storage run in JupyterLab and on the site. */
 import { readFileSync } from 'node:fs';
 import { setTimeout as pause } from 'node:timers/promises';
 import type { Locator, Page } from 'playwright-core';
@@ -128,9 +128,11 @@ export interface SavingSetup {
   getTab(index: number): Promise<Page>;
   /** Makes the tab's saves fail for lack of space, and returns the function that frees it. */
   fillStorage(page: Page, path: string): Promise<() => Promise<unknown>>;
+  /** Whether to add the cases that do not depend on the storage. The site has the same code for them as JupyterLab. */
+  readonly testsEditor: boolean;
 }
 
-export function describeSaving({ getTab, fillStorage }: SavingSetup): void {
+export function describeSaving({ getTab, fillStorage, testsEditor }: SavingSetup): void {
   let count = 0;
   let folder: string;
   let path: string;
@@ -212,14 +214,6 @@ export function describeSaving({ getTab, fillStorage }: SavingSetup): void {
       expect(await listFiles(first, folder)).toEqual([renamed]);
     });
 
-    test('saves while the changes never pause', async () => {
-      await start('start');
-      const cell = `${CONTEXT}.model.sharedModel.cells[0]`;
-      const timer = await first.evaluate(`setInterval(() => ${cell}.updateSource(0, 0, 'x'), 100)`);
-      onTestFinished(() => first.evaluate<void>(`clearInterval(${timer})`));
-      await expect.poll(read).toContain('x// start');
-    });
-
     test('saves an output that changes silently during a save, as a game does', async () => {
       await start('start');
       const output = { output_type: 'display_data', metadata: {}, data: { 'text/plain': 'a move' } };
@@ -231,18 +225,6 @@ export function describeSaving({ getTab, fillStorage }: SavingSetup): void {
       }`);
       await typeText(first, ' one');
       await expect.poll(read).toContain('a move');
-    });
-
-    test('keeps a pasted image while its link is cut out, but leaves it out of the file', async () => {
-      const link = '![](attachment:plot.png)';
-      const attachments = { 'plot.png': { 'image/png': 'UElDVFVSRQ==' } };
-      await write(`${folder}/image.ipynb`, createNotebook(link, { cell_type: 'markdown', attachments }));
-      await open(0, `${folder}/image.ipynb`);
-      for (const source of ['cut', link]) {
-        await first.evaluate(`${CONTEXT}.model.sharedModel.cells[0].setSource('${source}')`);
-        await waitUntilSaved(first);
-        expect((await read(`${folder}/image.ipynb`)).includes('UElDVFVSRQ==')).toBe(source === link);
-      }
     });
 
     test('opens a notebook for the first time although the storage is full', async () => {
@@ -297,42 +279,6 @@ export function describeSaving({ getTab, fillStorage }: SavingSetup): void {
       await expectSaved(['// later// start\n7']);
     });
 
-    test('puts deleted cells back in their places, with words that no save has seen', async () => {
-      await start('a', 'b', 'c', 'd');
-      await first.evaluate(`{
-        const { sharedModel } = ${CONTEXT}.model;
-        sharedModel.cells[2].updateSource(4, 4, ' last words');
-        sharedModel.deleteCellRange(1, 3);
-      }`);
-      await answer(first, ' later');
-      expect(await readSources()).toEqual(['// a later', '// d']);
-      await restore(first, 'Deleted cells (2)');
-      await expectSaved(['// a later', '// b', '// c last words', '// d']);
-    });
-
-    test('goes further back each time that its first entry is chosen', { tags: ['release'] }, async () => {
-      await start('a', 'b');
-      for (const index of [0, 1])
-        await first.evaluate(
-          `${CONTEXT}.model.sharedModel.cells[${index}].setSource('slip'), ${CONTEXT}.save()`,
-        );
-      for (const _ of [0, 1]) await restore(first, /./);
-      await expectSaved(['// a\nslip', '// b\nslip']);
-    });
-
-    test('offers a deleted correction that only lacks a sign of an earlier answer', async () => {
-      await start('a', 'b');
-      const change = (code: string) =>
-        first.evaluate(`${CONTEXT}.model.sharedModel.${code}, ${CONTEXT}.save()`);
-      await change("cells[0].setSource('x = -1')");
-      await change('deleteCell(0)');
-      await restore(first, 'Deleted cell: x = -1');
-      await change("cells[0].setSource('x = 1')");
-      await change('deleteCell(0)');
-      await restore(first, 'Deleted cell: x = 1');
-      await expectSaved(['x = 1', '// b']);
-    });
-
     test('keeps only the last cleared output of a cell, and leaves its text alone', async () => {
       await start('start');
       for (const text of ['first run', 'second run', 'third run']) {
@@ -351,41 +297,6 @@ export function describeSaving({ getTab, fillStorage }: SavingSetup): void {
       expect(await read()).toContain('third run');
       expect(await readSources()).toEqual(['// start later']);
     });
-
-    test('lists each loss once, by its words, and keeps the text that has replaced it', async () => {
-      await start('a');
-      const opening = 'Two generals '.repeat(10);
-      for (const source of [`${opening}never agree`, opening, `${opening}never agree at all`, 'oops'])
-        await first.evaluate(
-          `${CONTEXT}.model.sharedModel.cells[0].setSource('${source}'), ${CONTEXT}.save()`,
-        );
-      await choose(first, 'File', 'quorumlab:restore-removed-cells');
-      const rows = first.locator('.jp-Dialog').getByRole('option');
-      await expect
-        .poll(() => rows.allTextContents())
-        .toEqual([expect.stringContaining('Text: Two generals'), expect.stringMatching(/Text: \/\/ a$/)]);
-      await chooseRemoval(first, 'Two generals');
-      await expectSaved([`${opening}never agree at all\noops`]);
-
-      const notice = findNotice(first, 'two versions of some lines');
-      await notice.waitFor();
-      await first.evaluate(`${CONTEXT}.model.sharedModel.cells[0].setSource('${opening}never agree')`);
-      await waitUntilSaved(first);
-      await notice.waitFor({ state: 'detached' });
-      await restore(first, 'Text: … generals never agree at all oops');
-    });
-
-    test('has text that was overtyped before any save, and keeps both versions', {
-      tags: ['release'],
-    }, async () => {
-      await start('start');
-      await typeText(first, ' 42');
-      await first.keyboard.press('Control+a');
-      await first.keyboard.type('oops');
-      await restore(first, 'Text: // start 42');
-      await findNotice(first, 'two versions of some lines').waitFor();
-      await expectSaved(['// start 42\noops']);
-    });
   });
 
   describe('several tabs', () => {
@@ -403,73 +314,6 @@ export function describeSaving({ getTab, fillStorage }: SavingSetup): void {
       expect(await readSources()).toEqual(['// a A1 ä✓😀 B1', '// b B2 A2']);
       expect([await countNotices(first), await countNotices(second)]).toEqual([0, 0]);
       expect(await listBackups()).toEqual([]);
-    });
-
-    test('keep both versions of a line, lead to its cell, and say so until one is deleted', async () => {
-      await start('a', 'b');
-      const second = await open(1);
-      await hideTab(second);
-      await answer(first, ' AAA', 1);
-      await typeText(second, ' BBB', 1);
-      const notice = findNotice(second, `A cell in ${folder}.ipynb now has two versions of some lines`);
-      await notice.waitFor();
-      await second.keyboard.type(' and more');
-      await expectSaved(['// a', '// b AAA\n// b BBB and more'], second);
-      await findNotice(first, 'two versions of some lines').waitFor();
-      await answer(second, ' elsewhere');
-      await notice.getByText('Edit the cell').click();
-      await cellAt(second, 1).locator('.cm-focused').waitFor();
-      for (const key of ['Control+Home', 'Shift+ArrowDown', 'Delete']) await second.keyboard.press(key);
-      await expectSaved(['// a elsewhere', '// b BBB and more'], second);
-      await expect.poll(() => countNotices(first)).toBe(0);
-    });
-
-    test("follow added, moved and deleted cells, and keep the cursor and each tab's undo history", async () => {
-      await start('a', 'b', 'c', 'd');
-      const second = await open(1);
-      await answer(first, '\nmine', 2);
-      await second.locator('.cm-content', { hasText: 'mine' }).waitFor();
-      await second.evaluate(`{
-        const { sharedModel } = ${CONTEXT}.model;
-        sharedModel.cells[2].updateSource(0, 0, 'theirs\\n');
-        sharedModel.moveCell(3, 0);
-        sharedModel.deleteCell(1);
-        sharedModel.insertCell(1, { cell_type: 'markdown', source: 'new' });
-      }`);
-      await expect.poll(() => listSources(first)).toEqual(['// d', 'new', '// b', 'theirs\n// c\nmine']);
-      await first.keyboard.type('!');
-      expect((await listSources(first))[3]).toBe('theirs\n// c\nmine!');
-      // On a slow machine, each key is a step of its own.
-      for (const _ of '\nmine!') await first.keyboard.press('Control+z');
-      await expectSaved(['// d', 'new', '// b', 'theirs\n// c']);
-    });
-
-    test('keep the cursor in a cell that is moved, converted or deleted while it is edited', async () => {
-      await start('a', 'b', 'c', 'd');
-      await answer(first, ' !', 3);
-      await first.keyboard.press('ArrowLeft');
-      /** Changes the file as another tab would, and types as soon as the first tab has seen that. */
-      async function typeAfter(cells: object[], text: string): Promise<void> {
-        const file = { type: 'notebook', format: 'json', content: { ...createCells(), cells } };
-        await first.evaluate(`new Promise((done) => {
-          ${CONTEXT}.model.cells.changed.connect(() => done());
-          ${CONTENTS}.save('${path}', ${JSON.stringify(file)});
-        })`);
-        await first.keyboard.type(text);
-      }
-      const [a, b, c, d] = createCells('a', 'b', 'c', 'd').cells as [object, object, object, object];
-      // In command mode, x would cut a cell.
-      await typeAfter([a, { ...d, source: 'top\n// d !' }, b, c], 'x1');
-      await expectSaved(['// a', 'top\n// d x1!', '// b', '// c']);
-      await typeAfter(
-        [a, { id: 'd', cell_type: 'markdown', metadata: {}, source: 'top\n// d x1!' }, b, c],
-        'x2',
-      );
-      await expectSaved(['// a', 'top\n// d x1x2!', '// b', '// c']);
-      await typeAfter([a, b, c], '');
-      expect(await listSources(first)).toEqual(['// a', '// b', '// c']);
-      await first.keyboard.type('x3');
-      await expectSaved(['// a', 'top\n// d x1x2x3!', '// b', '// c']);
     });
 
     test('that save at the same moment keep both texts', async () => {
@@ -500,19 +344,6 @@ export function describeSaving({ getTab, fillStorage }: SavingSetup): void {
       const { bytes } = await download(first, () => runCommand(first, 'docmanager:download'));
       expect(parseSources(String(bytes))).toEqual(['// start AAA']);
       await waitUntilSaved(first);
-    });
-
-    test("save a background tab's output together with the other tab's answer", async () => {
-      await start('start');
-      const second = await open(1);
-      await hideTab(second);
-      await answer(first, ' AAA');
-      await second.evaluate(
-        `${CONTEXT}.model.cells.get(0).outputs.add({ output_type: 'stream', name: 'stdout', text: 'late' })`,
-      );
-      await waitUntilSaved(second);
-      expect(await read()).toContain('late');
-      expect(await readSources()).toEqual(['// start AAA']);
     });
 
     test('merge a notebook whose cells have no ids', { tags: ['release'] }, async () => {
@@ -630,6 +461,197 @@ export function describeSaving({ getTab, fillStorage }: SavingSetup): void {
       await restore(first, 'Text: // a slip');
     });
 
+    test('is saved by another tab that has the notebook open', async () => {
+      await start('a');
+      const second = await open(1);
+      await blockSaves(second);
+      await typeText(second, ' last words');
+      second.once('dialog', (prompt) => prompt.accept());
+      await second.close({ runBeforeUnload: true });
+      await expectSaved(['// a last words']);
+    });
+  });
+
+  if (!testsEditor) return;
+
+  describe('the editor of one tab', () => {
+    test('saves while the changes never pause', async () => {
+      await start('start');
+      const cell = `${CONTEXT}.model.sharedModel.cells[0]`;
+      const timer = await first.evaluate(`setInterval(() => ${cell}.updateSource(0, 0, 'x'), 100)`);
+      onTestFinished(() => first.evaluate<void>(`clearInterval(${timer})`));
+      await expect.poll(read).toContain('x// start');
+    });
+
+    test('keeps a pasted image while its link is cut out, but leaves it out of the file', async () => {
+      const link = '![](attachment:plot.png)';
+      const attachments = { 'plot.png': { 'image/png': 'UElDVFVSRQ==' } };
+      await write(`${folder}/image.ipynb`, createNotebook(link, { cell_type: 'markdown', attachments }));
+      await open(0, `${folder}/image.ipynb`);
+      for (const source of ['cut', link]) {
+        await first.evaluate(`${CONTEXT}.model.sharedModel.cells[0].setSource('${source}')`);
+        await waitUntilSaved(first);
+        expect((await read(`${folder}/image.ipynb`)).includes('UElDVFVSRQ==')).toBe(source === link);
+      }
+    });
+  });
+
+  describe('the list of removed cells', () => {
+    test('puts deleted cells back in their places, with words that no save has seen', async () => {
+      await start('a', 'b', 'c', 'd');
+      await first.evaluate(`{
+        const { sharedModel } = ${CONTEXT}.model;
+        sharedModel.cells[2].updateSource(4, 4, ' last words');
+        sharedModel.deleteCellRange(1, 3);
+      }`);
+      await answer(first, ' later');
+      expect(await readSources()).toEqual(['// a later', '// d']);
+      await restore(first, 'Deleted cells (2)');
+      await expectSaved(['// a later', '// b', '// c last words', '// d']);
+    });
+
+    test('goes further back each time that its first entry is chosen', { tags: ['release'] }, async () => {
+      await start('a', 'b');
+      for (const index of [0, 1])
+        await first.evaluate(
+          `${CONTEXT}.model.sharedModel.cells[${index}].setSource('slip'), ${CONTEXT}.save()`,
+        );
+      for (const _ of [0, 1]) await restore(first, /./);
+      await expectSaved(['// a\nslip', '// b\nslip']);
+    });
+
+    test('offers a deleted correction that only lacks a sign of an earlier answer', async () => {
+      await start('a', 'b');
+      const change = (code: string) =>
+        first.evaluate(`${CONTEXT}.model.sharedModel.${code}, ${CONTEXT}.save()`);
+      await change("cells[0].setSource('x = -1')");
+      await change('deleteCell(0)');
+      await restore(first, 'Deleted cell: x = -1');
+      await change("cells[0].setSource('x = 1')");
+      await change('deleteCell(0)');
+      await restore(first, 'Deleted cell: x = 1');
+      await expectSaved(['x = 1', '// b']);
+    });
+
+    test('lists each loss once, by its words, and keeps the text that has replaced it', async () => {
+      await start('a');
+      const opening = 'Two generals '.repeat(10);
+      for (const source of [`${opening}never agree`, opening, `${opening}never agree at all`, 'oops'])
+        await first.evaluate(
+          `${CONTEXT}.model.sharedModel.cells[0].setSource('${source}'), ${CONTEXT}.save()`,
+        );
+      await choose(first, 'File', 'quorumlab:restore-removed-cells');
+      const rows = first.locator('.jp-Dialog').getByRole('option');
+      await expect
+        .poll(() => rows.allTextContents())
+        .toEqual([expect.stringContaining('Text: Two generals'), expect.stringMatching(/Text: \/\/ a$/)]);
+      await chooseRemoval(first, 'Two generals');
+      await expectSaved([`${opening}never agree at all\noops`]);
+
+      const notice = findNotice(first, 'two versions of some lines');
+      await notice.waitFor();
+      await first.evaluate(`${CONTEXT}.model.sharedModel.cells[0].setSource('${opening}never agree')`);
+      await waitUntilSaved(first);
+      await notice.waitFor({ state: 'detached' });
+      await restore(first, 'Text: … generals never agree at all oops');
+    });
+
+    test('has text that was overtyped before any save, and keeps both versions', {
+      tags: ['release'],
+    }, async () => {
+      await start('start');
+      await typeText(first, ' 42');
+      await first.keyboard.press('Control+a');
+      await first.keyboard.type('oops');
+      await restore(first, 'Text: // start 42');
+      await findNotice(first, 'two versions of some lines').waitFor();
+      await expectSaved(['// start 42\noops']);
+    });
+  });
+
+  describe('the editors of several tabs', () => {
+    test('keep both versions of a line, lead to its cell, and say so until one is deleted', async () => {
+      await start('a', 'b');
+      const second = await open(1);
+      await hideTab(second);
+      await answer(first, ' AAA', 1);
+      await typeText(second, ' BBB', 1);
+      const notice = findNotice(second, `A cell in ${folder}.ipynb now has two versions of some lines`);
+      await notice.waitFor();
+      await second.keyboard.type(' and more');
+      await expectSaved(['// a', '// b AAA\n// b BBB and more'], second);
+      await findNotice(first, 'two versions of some lines').waitFor();
+      await answer(second, ' elsewhere');
+      await notice.getByText('Edit the cell').click();
+      await cellAt(second, 1).locator('.cm-focused').waitFor();
+      for (const key of ['Control+Home', 'Shift+ArrowDown', 'Delete']) await second.keyboard.press(key);
+      await expectSaved(['// a elsewhere', '// b BBB and more'], second);
+      await expect.poll(() => countNotices(first)).toBe(0);
+    });
+
+    test("follow added, moved and deleted cells, and keep the cursor and each tab's undo history", async () => {
+      await start('a', 'b', 'c', 'd');
+      const second = await open(1);
+      await answer(first, '\nmine', 2);
+      await second.locator('.cm-content', { hasText: 'mine' }).waitFor();
+      await second.evaluate(`{
+        const { sharedModel } = ${CONTEXT}.model;
+        sharedModel.cells[2].updateSource(0, 0, 'theirs\\n');
+        sharedModel.moveCell(3, 0);
+        sharedModel.deleteCell(1);
+        sharedModel.insertCell(1, { cell_type: 'markdown', source: 'new' });
+      }`);
+      await expect.poll(() => listSources(first)).toEqual(['// d', 'new', '// b', 'theirs\n// c\nmine']);
+      await first.keyboard.type('!');
+      expect((await listSources(first))[3]).toBe('theirs\n// c\nmine!');
+      // On a slow machine, each key is a step of its own.
+      for (const _ of '\nmine!') await first.keyboard.press('Control+z');
+      await expectSaved(['// d', 'new', '// b', 'theirs\n// c']);
+    });
+
+    test('keep the cursor in a cell that is moved, converted or deleted while it is edited', async () => {
+      await start('a', 'b', 'c', 'd');
+      await answer(first, ' !', 3);
+      await first.keyboard.press('ArrowLeft');
+      /** Changes the file as another tab would, and types as soon as the first tab has seen that. */
+      async function typeAfter(cells: object[], text: string): Promise<void> {
+        const file = { type: 'notebook', format: 'json', content: { ...createCells(), cells } };
+        await first.evaluate(`new Promise((done) => {
+          ${CONTEXT}.model.cells.changed.connect(() => done());
+          ${CONTENTS}.save('${path}', ${JSON.stringify(file)});
+        })`);
+        await first.keyboard.type(text);
+      }
+      const [a, b, c, d] = createCells('a', 'b', 'c', 'd').cells as [object, object, object, object];
+      // In command mode, x would cut a cell.
+      await typeAfter([a, { ...d, source: 'top\n// d !' }, b, c], 'x1');
+      await expectSaved(['// a', 'top\n// d x1!', '// b', '// c']);
+      await typeAfter(
+        [a, { id: 'd', cell_type: 'markdown', metadata: {}, source: 'top\n// d x1!' }, b, c],
+        'x2',
+      );
+      await expectSaved(['// a', 'top\n// d x1x2!', '// b', '// c']);
+      await typeAfter([a, b, c], '');
+      expect(await listSources(first)).toEqual(['// a', '// b', '// c']);
+      await first.keyboard.type('x3');
+      await expectSaved(['// a', 'top\n// d x1x2x3!', '// b', '// c']);
+    });
+
+    test("save a background tab's output together with the other tab's answer", async () => {
+      await start('start');
+      const second = await open(1);
+      await hideTab(second);
+      await answer(first, ' AAA');
+      await second.evaluate(
+        `${CONTEXT}.model.cells.get(0).outputs.add({ output_type: 'stream', name: 'stdout', text: 'late' })`,
+      );
+      await waitUntilSaved(second);
+      expect(await read()).toContain('late');
+      expect(await readSources()).toEqual(['// start AAA']);
+    });
+  });
+
+  describe('unsaved text', () => {
     test('stays out of a notebook that has been reset since, and can be restored', async () => {
       await start('a');
       await answer(first, ' saved');
@@ -655,16 +677,6 @@ export function describeSaving({ getTab, fillStorage }: SavingSetup): void {
       await free();
       await answer(await open(0), ' wanted');
       expect(await readSources()).toEqual(['// a wanted']);
-    });
-
-    test('is saved by another tab that has the notebook open', async () => {
-      await start('a');
-      const second = await open(1);
-      await blockSaves(second);
-      await typeText(second, ' last words');
-      second.once('dialog', (prompt) => prompt.accept());
-      await second.close({ runBeforeUnload: true });
-      await expectSaved(['// a last words']);
     });
   });
 }

@@ -43,7 +43,7 @@ async function openProfile(workspace: string): Promise<Page> {
 beforeAll(async () => {
   folder = mkdtempSync(join(tmpdir(), 'quorumlab-hub-'));
   browser = await openBrowser();
-  server = await startServer(folder, { rehearse: false });
+  server = await startServer(folder);
   [first, second] = await Promise.all([openProfile('first'), openProfile('second')]);
 });
 

@@ -5,9 +5,11 @@ import { join } from 'node:path';
 import type { Browser, BrowserContext, Page, Route } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { called } from '../cli/run-cli.js';
+import { type Files, writeFiles } from '../grading/class/support.js';
 import { root } from '../notebooks/load-notebooks.js';
 import { PATIENCE } from '../patience.js';
 import { addForRelease } from '../support/release-tier.js';
+import { readPackedFile } from '../support/releases.js';
 import { folderWith } from '../support/temp-folder.js';
 import { type LabServer, openDocument, startServer, waitUntilRestored } from './jupyterlab-fixture.js';
 import { openBrowser, POLLING_MS } from './launch-browser.js';
@@ -41,7 +43,7 @@ beforeAll(async () => {
   // Inside the project, where cells find the library.
   folder = mkdtempSync(join(root, 'artifacts', 'saving-'));
   browser = await openBrowser();
-  server = await startServer(folder, { rehearse: false, hasOwnManager: true });
+  server = await startServer(folder, { hasOwnManager: true });
   profile = await browser.newContext({ viewport: { width: 1000, height: 700 } });
   profile.setDefaultTimeout(PATIENCE);
 });
@@ -95,7 +97,7 @@ async function skipLongWaits(page: Page): Promise<void> {
   onTestFinished(() => original.evaluate((members) => void Object.assign(globalThis, members)));
 }
 
-describe('in JupyterLab', () => describeSaving({ getTab, fillStorage }));
+describe('in JupyterLab', () => describeSaving({ getTab, fillStorage, testsEditor: true }));
 
 test('two tabs in a real window end with every answer', { tags: ['release', 'xvfb'] }, () =>
   workInWindow(
@@ -170,6 +172,23 @@ test('outputs from an untrusted file stay untrusted, also after a save and a res
   await openDocument(page, 'trust.ipynb', WITHOUT_KERNEL);
   await page.locator('.jp-OutputArea b').first().waitFor();
   expect(await page.evaluate('globalThis.hasRun')).toBeUndefined();
+});
+
+test('the removed cells and the unsaved text that commit 8b46bd2c stored come back', async () => {
+  const stored = readPackedFile<unknown>('8b46bd2c', 'removed-cells.json.gz');
+  writeFiles(folder, stored.files as Files);
+  // The key names the server, and its folder.
+  const place = JSON.stringify([`${server.address.origin}/`, folder]);
+  const key = String(stored.key).replace(/\[.*\]/, () => place);
+  const page = await getTab(0);
+  await page.evaluate(`localStorage.setItem(...${JSON.stringify([key, stored.unsaved])})`);
+  await openDocument(page, 'mine.ipynb', WITHOUT_KERNEL);
+  await expect.poll(() => listSources(page)).toEqual(['// a', '// c unsaved ä✓']);
+  await restore(page, 'Deleted cell: // b');
+  await restore(page, 'Output: // a');
+  await waitUntilSaved(page);
+  expect(parseSources(read('mine.ipynb'))).toEqual(['// a', '// b', '// c unsaved ä✓']);
+  expect(read('mine.ipynb')).toContain('printed');
 });
 
 test('a save that hangs is announced, and holds up no other notebook', async () => {

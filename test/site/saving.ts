@@ -57,7 +57,7 @@ export function describeSavingOnSite(): void {
       tabs[index] = page;
       return page;
     }
-    describe('a notebook', () => describeSaving({ getTab, fillStorage }));
+    describe('a notebook', () => describeSaving({ getTab, fillStorage, testsEditor: false }));
 
     // Here, because the application in lab/ is already open.
     test('its Help menu opens the licences page', async () =>
