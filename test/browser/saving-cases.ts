@@ -1,4 +1,4 @@
-/** What students do to their notebooks without ever saving. The cases that depend on the storage run in JupyterLab and on the site. */
+/** What students do to their notebooks without ever saving. The cases about the storage run in JupyterLab and on the site. */
 import { readFileSync } from 'node:fs';
 import { setTimeout as pause } from 'node:timers/promises';
 import type { Locator, Page } from 'playwright-core';
@@ -128,7 +128,7 @@ export interface SavingSetup {
   getTab(index: number): Promise<Page>;
   /** Makes the tab's saves fail for lack of space, and returns the function that frees it. */
   fillStorage(page: Page, path: string): Promise<() => Promise<unknown>>;
-  /** Whether to add the cases that do not depend on the storage. The site has the same code for them as JupyterLab. */
+  /** Whether to add the cases that are about the editor, for which the site has the same code as JupyterLab. */
   readonly testsEditor: boolean;
 }
 

@@ -177,10 +177,11 @@ test('outputs from an untrusted file stay untrusted, also after a save and a res
 test('the removed cells and the unsaved text that commit 8b46bd2c stored come back', async () => {
   const stored = readPackedFile<unknown>('8b46bd2c', 'removed-cells.json.gz');
   writeFiles(folder, stored.files as Files);
-  // The key names the server, and its folder.
-  const place = JSON.stringify([`${server.address.origin}/`, folder]);
-  const key = String(stored.key).replace(/\[.*\]/, () => place);
   const page = await getTab(0);
+  // The key names the server and its folder, in which Jupyter abbreviates the home directory.
+  const { serverRoot } = JSON.parse((await page.locator('#jupyter-config-data').textContent()) as string);
+  const place = JSON.stringify([`${server.address.origin}/`, serverRoot]);
+  const key = String(stored.key).replace(/\[.*\]/, () => place);
   await page.evaluate(`localStorage.setItem(...${JSON.stringify([key, stored.unsaved])})`);
   await openDocument(page, 'mine.ipynb', WITHOUT_KERNEL);
   await expect.poll(() => listSources(page)).toEqual(['// a', '// c unsaved ä✓']);
