@@ -46,7 +46,7 @@ function listValues(spec: ParameterSpec): readonly (number | string)[] {
   }
 }
 
-/** Draws systems with random parameters and delays, and leaves out the combinations that the experiment refuses. */
+/** Draws systems with random parameters and delays, and leaves out the combinations that are refused. */
 function drawSystems(experiment: Experiment): System[] {
   const random = new Random(experiment.experiment);
   const points = Array.from({ length: DRAWS }, () => ({
@@ -57,7 +57,10 @@ function drawSystems(experiment: Experiment): System[] {
   }));
   return [...new Map(points.map((point) => [JSON.stringify(point), point])).values()].flatMap((point) => {
     try {
-      return experiment(point);
+      const system = experiment(point);
+      // Only `sample` refuses unordered channels with a constant delay.
+      if ('channels' in point) withoutNotices(() => sample(system, { trials: 1 }));
+      return system;
     } catch (error) {
       if (error instanceof ArgumentError) return [];
       throw error;
