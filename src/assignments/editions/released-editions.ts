@@ -367,4 +367,5 @@ export const RELEASED_EDITIONS: { readonly [commit: string]: Edition } = {
   e9f1177c: {},
   '1c8770e7': {},
   '8c1652e5': {},
+  cae8a302: {},
 };

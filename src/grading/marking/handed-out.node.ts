@@ -66,7 +66,7 @@ export function findHandedOut(
   };
 }
 
-/** The CRC-32 of `notebooks/README.md` in d3982ea, 448cc3d1, 5e66c656, 303dc9c1, 66877d8b, 64177268, b5914b42, d158a301, 2e1f1040, ebcab089, 1492f71f, 83156bf6, 766dd7e3, 3cd7bee9, e9f1177c, 1c8770e7 and 8c1652e5, each with LF and with CRLF. */
+/** The CRC-32 of `notebooks/README.md` in d3982ea, 448cc3d1, 5e66c656, 303dc9c1, 66877d8b, 64177268, b5914b42, d158a301, 2e1f1040, ebcab089, 1492f71f, 83156bf6, 766dd7e3, 3cd7bee9, e9f1177c, 1c8770e7, 8c1652e5 and cae8a302, each with LF and with CRLF. */
 const RELEASED_READMES = [
   0x22229945, 0x8a5fa67b, 0xc854175b, 0xb73b0f57, 0x2499322c, 0x112abb26, 0x06e09490, 0xf764278c, 0xbf084628,
   0x55445f1b, 0x176efdc2, 0x0715107e, 0xef333086, 0x7b5173ba, 0x18dfd81a, 0x431ce101, 0xf091fc0a, 0x23f3432e,
