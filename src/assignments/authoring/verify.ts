@@ -56,7 +56,7 @@ const BUSY_STEPS = 1000;
  * `explore` stops at 200,000 states by default. With an `eventually` property, `fuzz` finishes its last run even beyond
  * `limits.steps`, and a run that it abandons, as in a flood of messages, gives 'not checked'.
  *
- * Traitors send malformed messages only with `malformed: true`. If you set it, tell the students to check each field.
+ * Traitors only recombine the parts of loyal messages, unless you set `malformed: true`. If you do, tell the students to check each field.
  *
  * @throws ArgumentError if there is no system or property, if `fuzz` lacks `faults`, or if the engine rejects an option
  * @throws ProtocolError if a handler breaks a rule

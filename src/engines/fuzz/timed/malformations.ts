@@ -11,6 +11,8 @@
  * - A certificate can repeat a signer, or name signers that have not signed or do not exist.
  * - A signature can be invalid, or a real one of another signer, field, round or value.
  *
+ * By default, traitors send only the results that are still well-typed (`message-types.ts`), such as a negative amount.
+ *
  * No edit uses the name of an inherited property, such as 'constructor'. A handler that stored something under that key
  * would change JavaScript's built-in objects, for all nodes and all runs.
  */

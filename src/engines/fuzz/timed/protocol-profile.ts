@@ -3,13 +3,18 @@ import { getTypicalDelay } from '../../../model/network.js';
 import { holdsSignature } from '../../../model/signature-formats.js';
 import { watchSignatures } from '../../../model/signature-log.js';
 import { deepEqual, type Value } from '../../../model/values/value.js';
+import { groupBy } from '../../../util/collections.js';
 import { ProtocolError } from '../../../util/errors.js';
+import { isInRounds } from '../../attacks/rounds/round-model.js';
+import { placeFaulty } from '../../question/suspects.js';
 import { Random } from '../../state-space/random.js';
 import { type Paced, resumeWithin } from '../pacer.js';
-import type { Arena } from './arena.js';
+import type { Arena, Cast } from './arena.js';
 import { LONGEST_DELAY } from './delays.js';
+import { findInputFields, type RunsByInput } from './input-fields.js';
 import { fillInputs, takesInput } from './inputs.js';
 import { findStrings, listParts } from './message-parts.js';
+import { MessageTypes } from './message-types.js';
 import { Stances } from './stances.js';
 import { getMessage, type Message, TimedRun } from './timed-run.js';
 
@@ -35,6 +40,8 @@ export interface ProtocolProfile {
   /** The keys that lead to the outermost of these fields, by the type of message. */
   readonly valuePaths: ReadonlyMap<string, readonly string[]>;
   readonly stances: Stances;
+  /** The types that lies must have. Null if the model allows others, or if `inRounds` takes any other message for silence. */
+  readonly types: MessageTypes | null;
   /** The types in the order of their first use, each with the most messages of it on one link. */
   readonly phases: ReadonlyMap<string, number>;
   /** The largest absolute number under each field name. */
@@ -62,6 +69,18 @@ const ENDLESS_SAMPLE_STEPS = 1_000;
 
 /** Only so many values get a run of their own. */
 const MAX_SAMPLES = 4;
+
+/** The runs that only show further types of messages take at most this many steps together, and each this many times a fault-free one. */
+const TYPE_RUNS = { steps: 20_000, lengthFactor: 4, leastLength: 200 };
+
+/** In a run with late messages, this share of them takes up to twice the longest timer. */
+const LATE_SHARE = 0.3;
+
+/** What happens in a run without lies. */
+interface Conditions extends Cast {
+  /** The longest time by which a message may be late, in ms. Default: none is. */
+  readonly lateness?: number;
+}
 
 interface Sample {
   readonly messages: Message[];
@@ -99,9 +118,13 @@ export function* profileProtocol(arena: Arena): Paced<ProtocolProfile> {
     (resume) => watchSignatures({ onSign }, resume),
     takeSamples(arena, inputs),
   );
+  const samples = allSamples.slice(0, inputs.length);
+  const checksTypes = arena.model.lies === 'well-typed' && arena.model.traitors && !isInRounds(system);
+  const learned = checksTypes
+    ? yield* resumeWithin((resume) => arena.watch(resume), learnTypes(arena, samples, allSamples))
+    : null;
   arena.cache.isEnabled = true;
 
-  const samples = allSamples.slice(0, inputs.length);
   const messages = samples.flatMap((sample) => sample.messages);
   const faultFreeSteps = Math.max(...samples.map(({ length }) => length));
   const types = [...new Set(messages.map(({ type }) => type))];
@@ -132,6 +155,7 @@ export function* profileProtocol(arena: Arena): Paced<ProtocolProfile> {
       valueFields,
       samples.map((sample) => sample.messages),
     ),
+    types: learned?.types ?? null,
     magnitudes: findMagnitudes(messages),
     answeredTypes: new Set(answeredTypes),
     proposalTypes: new Set([
@@ -143,7 +167,7 @@ export function* profileProtocol(arena: Arena): Paced<ProtocolProfile> {
     longestTimer,
     faultFreeTimeouts: Math.max(1, timeouts, unseen.rounds),
     embeddedSignature: signatures.size === 0 ? null : (findStrings(messages, isEmbedding)[0] ?? null),
-    steps: countSteps(allSamples),
+    steps: learned?.steps ?? countSteps(allSamples),
   };
 }
 
@@ -171,7 +195,7 @@ function* takeSamples(arena: Arena, inputs: readonly (readonly Value[])[]): Pace
   const samples: Sample[] = [];
   let maxSteps = Math.min(MAX_SAMPLE_STEPS, Math.floor(arena.model.profileSteps / inputs.length));
   for (const one of inputs) {
-    const sample = yield* runWithoutFaults(arena, one, maxSteps, countSteps(samples));
+    const sample = yield* runWithoutLies(arena, { traitors: [], inputs: one }, maxSteps, countSteps(samples));
     if (sample.length === 0) maxSteps = Math.min(maxSteps, ENDLESS_SAMPLE_STEPS);
     samples.push(sample);
   }
@@ -179,19 +203,80 @@ function* takeSamples(arena: Arena, inputs: readonly (readonly Value[])[]): Pace
   if (mixedInputs !== null) {
     const stepsBefore = countSteps(samples);
     maxSteps = Math.min(maxSteps, arena.model.profileSteps - stepsBefore);
-    samples.push(yield* runWithoutFaults(arena, mixedInputs, maxSteps, stepsBefore));
+    samples.push(yield* runWithoutLies(arena, { traitors: [], inputs: mixedInputs }, maxSteps, stepsBefore));
   }
   return samples;
 }
 
-/** An error ends the sample. If it is the protocol's fault, and not that of an invented input, the search meets it again. */
-function* runWithoutFaults(
+/**
+ * Learns the types of the loyal messages. Some occur only if the inputs differ, a node is silent or a message is late, so it adds
+ * such runs. They stay within the model, because a protocol need not expect what its nodes would send outside it.
+ *
+ * @param faultFree the runs with equal inputs
+ * @param earlier all runs so far, whose steps the result includes
+ */
+function* learnTypes(
   arena: Arena,
-  inputs: readonly Value[],
+  faultFree: readonly Sample[],
+  earlier: readonly Sample[],
+): Paced<{ types: MessageTypes; steps: number }> {
+  const { values, model, problem } = arena;
+  const samples = [...earlier];
+  const budget = Math.min(model.profileSteps, countSteps(earlier) + TYPE_RUNS.steps);
+  const length = TYPE_RUNS.lengthFactor * Math.max(...faultFree.map((sample) => sample.length));
+  function* record(conditions: Conditions): Paced<Message[]> {
+    const stepsBefore = countSteps(samples);
+    const maxSteps = Math.min(Math.max(length, TYPE_RUNS.leastLength), budget - stepsBefore);
+    const sample = yield* runWithoutLies(arena, conditions, maxSteps, stepsBefore);
+    samples.push(sample);
+    return sample.messages;
+  }
+  const mixedInputs = mixInputs(arena);
+  function* recordMixed(trouble: Trouble): Paced<Message[]> {
+    return mixedInputs === null ? [] : yield* record({ ...trouble, inputs: mixedInputs });
+  }
+
+  const groups: RunsByInput[] = [
+    {
+      unanimous: faultFree.map(({ messages }) => messages),
+      mixed: earlier[faultFree.length]?.messages ?? (yield* recordMixed({ traitors: [] })),
+    },
+  ];
+  const equalInputs = values.slice(0, 2).map((value) => fillInputs(problem.system, value));
+  for (const trouble of listTroubles(arena, Math.max(...faultFree.map(({ longestTimer }) => longestTimer)))) {
+    const unanimous: Message[][] = [];
+    for (const inputs of equalInputs.length > 0 ? equalInputs : [problem.system.inputs])
+      unanimous.push(yield* record({ ...trouble, inputs }));
+    groups.push({ unanimous, mixed: yield* recordMixed(trouble) });
+  }
+  const messages = new Map(samples.flatMap((one) => one.messages).map((one) => [JSON.stringify(one), one]));
+  const examples = groupBy(messages.values(), ({ type }) => type);
+  return {
+    types: new MessageTypes(examples, findInputFields(groups, values), values),
+    steps: countSteps(samples),
+  };
+}
+
+type Trouble = Omit<Conditions, 'inputs'>;
+
+/** The first nodes are silent, or the last ones. If the timing allows it, messages are also late enough to cause timeouts. */
+function listTroubles({ nodes, model, problem }: Arena, longestTimer: number): Trouble[] {
+  const count = model.traitors ?? 0;
+  const silences = [nodes.slice(0, count), nodes.slice(-count)].map((ends) => ({
+    traitors: placeFaulty(problem.system, ends, count),
+  }));
+  const mayBeLate = model.timing !== 'synchronous' && longestTimer > 0;
+  return mayBeLate ? [...silences, { traitors: [], lateness: 2 * longestTimer }] : silences;
+}
+
+/** An error ends the sample. If it is the protocol's fault, and not that of an invented input, the search meets it again. */
+function* runWithoutLies(
+  arena: Arena,
+  { traitors, inputs, lateness = 0 }: Conditions,
   maxSteps: number,
   stepsBefore: number,
 ): Paced<Sample> {
-  const run = new TimedRun(arena, { traitors: [], inputs });
+  const run = new TimedRun(arena, { traitors, inputs });
   // Released results depend on this seed.
   const random = new Random('briefing');
   const sample: Sample = {
@@ -227,7 +312,8 @@ function* runWithoutFaults(
         (sample.senders.get(message.type) ?? new Set<number>()).add(event.pending.event.kind.from),
       );
       sample.phases.set(message.type, Math.max(sample.phases.get(message.type) ?? 0, event.ordinal + 1));
-      run.deliverAt(run.now + LONGEST_DELAY * arena.model.delayBound, event);
+      const wait = lateness > 0 && random.chance(LATE_SHARE) ? random.fraction() * lateness : 0;
+      run.deliverAt(run.now + LONGEST_DELAY * arena.model.delayBound + wait, event);
     },
     prepare() {
       reactionsBefore = countReactions();
@@ -239,7 +325,8 @@ function* runWithoutFaults(
   const { execution } = run;
   try {
     let deciders = 0;
-    while (deciders < inputs.length && execution.steps < maxSteps && arena.pacer.stop === null) {
+    const loyal = inputs.length - traitors.length;
+    while (deciders < loyal && execution.steps < maxSteps && arena.pacer.stop === null) {
       const isAtRest = !run.advance();
       const decided = execution.locals.filter(({ decisions }) => decisions.length > 0).length;
       if (isAtRest || decided > deciders)

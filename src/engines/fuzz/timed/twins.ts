@@ -26,6 +26,8 @@ interface TwinContext {
   readonly random: Random;
   /** Returns null if the search has used up its steps. */
   readonly tryStep: (local: CachedLocal, event: AddressedEvent) => Transition | ProtocolError | null;
+  /** Whether the model allows a lie. A twin may pass on whatever it hears. */
+  readonly maySend: (message: Message) => boolean;
   /** Hears what a twin would send. */
   readonly onSend: (twin: Twin, message: Message, receivers: readonly number[]) => void;
 }
@@ -121,10 +123,11 @@ export class Twins {
    * Returns whether the twin accepts that.
    */
   private hearDoctored(twin: Twin, event: AddressedEvent): boolean {
-    const { plan, profile, arena } = this.context;
+    const { plan, profile, arena, maySend } = this.context;
     if (!plan.tendencies.converts || twin.world !== plan.favouredWorld) return false;
     const before = twin.local.state;
     for (const doctored of profile.stances.listOmissions(getMessage(event), plan.getValue(twin.world))) {
+      if (!maySend(doctored as Message)) continue;
       this.step(twin, arena.cache.addressMessage(event.kind.from, twin.node, freezeChanges(doctored, null)));
       if (!deepEqual(twin.local.state, before)) return true;
     }
