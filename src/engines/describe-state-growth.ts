@@ -7,7 +7,7 @@ import type { Value } from '../model/values/value.js';
  * states.
  */
 
-/** A value counts as growing once it has reached this many successive maxima. */
+/** A value counts as growing once it has reached this many successive maxima, and more than a count of the nodes can. */
 const MIN_MAXIMA = 4;
 
 /**
@@ -16,17 +16,16 @@ const MIN_MAXIMA = 4;
  * @param locals each node's local states, in order of discovery
  */
 export function describeGrowth(locals: readonly (readonly Local[])[]): string | null {
+  const least = Math.max(MIN_MAXIMA, locals.length + 2);
   const growing = locals.flatMap((states, node) =>
     [...listMaxima(states)].flatMap(([what, maxima]) => {
       const last = maxima.at(-1) as Maximum;
-      const isGrowing = maxima.length >= MIN_MAXIMA && last.at >= states.length / 2;
+      const isGrowing = maxima.length >= least && last.at >= states.length / 2;
       return isGrowing ? [{ node, what, maxima }] : [];
     }),
   );
-  // The number with the smallest steps is the likely cause; others grow with it.
-  const slope = ({ maxima }: { readonly maxima: readonly Maximum[] }) =>
-    ((maxima.at(-1) as Maximum).value - (maxima[0] as Maximum).value) / maxima.length;
-  const [first] = growing.sort((a, b) => slope(a) - slope(b) || b.maxima.length - a.maxima.length);
+  // A bounded number stops rising, so the longest series is the likeliest cause.
+  const [first] = growing.sort((a, b) => b.maxima.length - a.maxima.length);
   if (first === undefined) return null;
   const values = first.maxima.slice(0, MIN_MAXIMA).map(({ value }) => value);
   return `${first.what} of node ${first.node} keeps growing: ${values.join(', ')}, …`;

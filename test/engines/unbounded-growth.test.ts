@@ -3,6 +3,7 @@ import { verify } from '../../src/assignments/authoring/verify.js';
 import { explore } from '../../src/engines/explore/explore.js';
 import { solve } from '../../src/engines/solve/solve.js';
 import { consistency } from '../../src/engines/state-space/properties.js';
+import { paxosRound } from '../../src/experiments/paxos/paxos.js';
 import { referencePaxos } from '../../src/experiments/paxos/reference-paxos.js';
 import { raft } from '../../src/experiments/raft/raft.js';
 import { setTimer } from '../../src/model/actions.js';
@@ -50,4 +51,17 @@ test('`growth` is null for a finite protocol, and for a search that ends within 
   expect(explore(referencePaxos({ leaders: 1 })).growth).toBeNull();
   const within = explore(terms, { within: ({ nodes }) => !(nodes[1]?.state?.at.term > 9) });
   expect(within).toMatchObject({ stopped: 'outside', growth: null });
+});
+
+test('a count of the nodes is not taken for growth', () => {
+  const cutOff = explore(paxosRound({ nodes: 5 }), { properties: [consistency], limits: { states: 2000 } });
+  expect(cutOff).toMatchObject({ stopped: 'states', growth: null });
+});
+
+test('of two rising numbers, `growth` names the one that goes on', () => {
+  const both = counting({ ballot: 0, time: 0 }, ({ ballot, time }) => ({
+    ballot: Math.min(60, ballot + 1),
+    time: time + 10,
+  }));
+  expect(explore(both, { limits: { states: 100 } }).growth).toMatch(/^time of node 1/);
 });

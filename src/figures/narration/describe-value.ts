@@ -1,15 +1,34 @@
 import type { Value } from '../../model/values/value.js';
+import { quoteString } from '../../util/format-text.js';
 import { truncate } from '../core/format-text.js';
 import { isPlain } from '../core/theme.js';
 
+/** The words and signs with which figures show a boolean, null, an empty list, or no value at all. */
+const RESERVED = /^(true|false|null|undefined|NaN|none|nothing|empty|[–†])$/;
+/** Text that reads as a list, a record or a quotation, or whose ends cannot be seen. */
+const STRUCTURED = /^['"[({\s]|\s$|, /;
+/** The words that `condenseCertificates` puts in place of signatures. */
+const SIGNERS = /^(signed )?by /;
+
+/**
+ * Formats a single value so that no other looks the same. A string is quoted if it could be read as something else, as '1' or 'true'
+ * could, and ordinary words are not. Every story, diagram and summary prints its values through this function.
+ */
+function formatPrimitive(value: string | number | boolean | null): string {
+  if (typeof value !== 'string') return value === null ? 'none' : String(value);
+  // The empty string converts to a number too.
+  const isAmbiguous =
+    !Number.isNaN(Number(value)) || RESERVED.test(value) || (STRUCTURED.test(value) && !SIGNERS.test(value));
+  return isAmbiguous ? quoteString(value) : value;
+}
+
 /** Formats a state, message or decision for prose: `round 1, accepted (round 1, value 7)`. */
 export function describeValue(value: Value): string {
-  if (value === null) return 'none';
+  if (value === null || typeof value !== 'object') return formatPrimitive(value);
   if (Array.isArray(value)) return value.length === 0 ? 'empty' : `[${value.map(describeNested).join(', ')}]`;
-  if (typeof value !== 'object') return value === '' ? "''" : String(value);
   const entries = Object.entries(value);
   return entries.length === 0
-    ? 'empty'
+    ? '{}'
     : entries.map(([name, inner]) => `${name} ${describeNested(inner as Value)}`).join(', ');
 }
 
@@ -29,7 +48,7 @@ export function messageLabel(message: Value): string {
   let separator = ' ';
   for (const [, field] of listFieldsRoundFirst(fields)) {
     if (field === null || typeof field === 'object') continue;
-    const longer = label + separator + String(field);
+    const longer = label + separator + formatPrimitive(field);
     if (longer.length > MAX_LABEL_LENGTH) break;
     [label, separator] = [longer, ', '];
   }
@@ -111,9 +130,8 @@ export function readField(value: Value | undefined, path: string): Value | undef
 
 /** Formats a value without field names: `(1, tea)`, `[1, 2]`, `none`. */
 export function formatCompact(value: Value): string {
-  if (value === null) return 'none';
+  if (value === null || typeof value !== 'object') return formatPrimitive(value);
   if (Array.isArray(value)) return `[${value.map(formatCompact).join(', ')}]`;
-  if (typeof value !== 'object') return String(value);
   const parts = listFieldsRoundFirst(value).map(([, inner]) => formatCompact(inner));
   return parts.length === 1 ? (parts[0] as string) : `(${parts.join(', ')})`;
 }

@@ -21,8 +21,9 @@ export function createLabeller(label: Labelling): (message: Value) => string {
   if (typeof label === 'string') {
     return (message) => {
       const value = (message as { readonly [field: string]: Value })[label] ?? '';
+      if (value === '') return '';
       const hasObjects = [value].flat().some(isPlain);
-      return hasObjects ? formatCompact(omitSignatures(value)) : String(value);
+      return hasObjects ? formatCompact(omitSignatures(value)) : [value].flat().map(formatCompact).join();
     };
   }
   if (typeof label !== 'function') {

@@ -291,7 +291,7 @@ describe('the comparison with a loyal node', () => {
       { id: 0, bit: 0, seal: null },
       () => ({ seal }),
     );
-    expect(story).toContain('on receipt. Node 1 decides 1.');
+    expect(story).toContain('on receipt. Node 1 updates seal, and decides 1.');
   });
 
   test('copes with a message that is nested 40 deep', () => {

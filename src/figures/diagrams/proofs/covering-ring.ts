@@ -305,4 +305,5 @@ function formatPayload(message: Value): string {
   return values.join(', ') || getMessageType(message);
 }
 
-const formatDecision = (decided: unknown): string => (decided === undefined ? '–' : String(decided));
+const formatDecision = (decided: unknown): string =>
+  decided === undefined ? '–' : formatCompact(decided as Value);

@@ -18,12 +18,6 @@ interface LoyalNode extends NodeHistory {
   readonly decisions: readonly Value[];
 }
 
-/** Quotes a string that would look like a value of another type. */
-export const formatValueInTable = (value: Value): string =>
-  typeof value === 'string' && /^(-?[\d.]+|true|false|none|empty|–|†)$/.test(value)
-    ? `'${value}'`
-    : describeNested(value);
-
 /** @param violated the name of the property that the run violates */
 export function describeResult(
   { rounds, nodes }: RoundHistory,
@@ -68,7 +62,7 @@ function explainViolation(violated: string, loyal: readonly LoyalNode[]): [strin
   if (holders.length === 0 || strays.length === 0) return null;
   const inputs = listClauses(
     holders,
-    ({ input }, isPlural) => `${isPlural ? 'start' : 'starts'} with ${formatValueInTable(input)}`,
+    ({ input }, isPlural) => `${isPlural ? 'start' : 'starts'} with ${describeNested(input)}`,
   );
   const decided = listDecisions(strays, ', and ');
   const subject = `${formatList(holders.map(({ label }) => label))} `;
@@ -83,7 +77,7 @@ const listDecisions = (nodes: readonly LoyalNode[], conjunction: string): string
   listClauses(nodes, ({ decisions }, isPlural) =>
     decisions.length === 0
       ? `${isPlural ? 'do' : 'does'} not decide`
-      : `${isPlural ? 'decide' : 'decides'} ${decisions.map(formatValueInTable).join(' and then ')}`,
+      : `${isPlural ? 'decide' : 'decides'} ${decisions.map(describeNested).join(' and then ')}`,
   ).join(conjunction);
 
 /** Names together the nodes of which the same is said. */

@@ -4,7 +4,7 @@ import { isBuiltIn, isOralMessages } from '../../../experiments/decision-rules.j
 import { lookUp } from '../../../experiments/wording.js';
 import type { Value } from '../../../model/values/value.js';
 import { formatQuantity } from '../../core/format-text.js';
-import { diffStates, readField } from '../../narration/describe-value.js';
+import { diffStates, formatCompact, readField } from '../../narration/describe-value.js';
 import { formatArrowLabel } from '../../narration/message-labels.js';
 import { findLoyalSystem } from '../../narration/run-ending.js';
 import type { SpaceTimeOptions } from './options.js';
@@ -27,7 +27,7 @@ const coloursByName = ({ values, colour, types }: SpaceTimeOptions): boolean =>
 function viewSignedOrders({ byzantine }: Run, options: SpaceTimeOptions): SpaceTimeOptions {
   // The number stays, because a printed state has only that.
   const nameOrder = (message: Value): string => {
-    const bit = String(readField(message, 'bit'));
+    const bit = formatCompact(readField(message, 'bit') ?? null);
     const name = lookUp(options.values, bit);
     return name === undefined ? `order ${bit}` : `${name} (${bit})`;
   };

@@ -5,7 +5,7 @@
  */
 import type { RunEvent, RunMessage } from '../../../engines/results/run-record.js';
 import { deepEqual, type Value } from '../../../model/values/value.js';
-import { groupBy } from '../../../util/collections.js';
+import { distinct, groupBy } from '../../../util/collections.js';
 import { formatList } from '../../../util/format-text.js';
 import { formatQuantity } from '../../core/format-text.js';
 import { isSignerField } from '../certificates.js';
@@ -24,18 +24,49 @@ import type { StandIn } from './loyal-stand-in.js';
 import { isAction, isIgnored, missesTimeout, type Scene, type Step, type TimedAttack } from './scenes.js';
 import { formatPath, joinPhrases, type Wording } from './wording.js';
 
-/** A change of state is not told if its value has more characters than this. None is told if there are more than `MAX_CHANGES`. */
+/** Of a change of state, only the field is named if its value has more characters than this, or if there are more than `MAX_CHANGES`. */
 const MAX_VALUE_LENGTH = 64;
 const MAX_CHANGES = 3;
 const MAX_BASIS_LENGTH = 120;
 /** If a node sends or receives more distinct messages than this, they are counted instead of quoted. */
 const MAX_MESSAGES = 4;
 
-/** Whether a value of a state is a message, or a list with one. Such a change is not told, because the message's arrival was. */
+/** Whether a value of a state is a message, or a list with one. Such a value is not told, because the message's arrival was. */
 const holdsMessage = (value: Value): boolean =>
   [value].flat().some((item) => listFields(item).some(([name]) => name === 'type'));
 
-/** Like `diffStates`, but a short record, such as a vote, changes as a whole. So does one that gets another signer. */
+const isEmpty = (value: Value): boolean =>
+  value === null || (typeof value === 'object' && Object.keys(value).length === 0);
+
+/** A change of state in words, as in "set" and "lock to none". */
+interface Change {
+  readonly verb: 'set' | 'add' | 'delete';
+  readonly object: string;
+}
+
+/**
+ * Returns null if the new value is too long, or the story tells it in another way.
+ *
+ * @param acts whether the node sends or decides, so that the story lists the messages that it has collected
+ */
+function describeChange({ path, before, after, removed }: Difference, acts: boolean): Change | null {
+  const name = formatPath(path) || 'the state';
+  if (removed) return { verb: 'delete', object: name };
+  const text = describeNested(after);
+  const isTally = text.startsWith('signed by') || (Array.isArray(after) && after.length > 0);
+  if (holdsMessage(after) || (isTally && acts)) return null;
+  const isLonger =
+    Array.isArray(before) && Array.isArray(after) && deepEqual(before, after.slice(0, before.length));
+  const value = isLonger
+    ? formatList(after.slice(before.length).map(describeNested))
+    : text.replace(/^signed by/, 'the signatures of');
+  if (value.length > MAX_VALUE_LENGTH) return null;
+  return isLonger
+    ? { verb: 'add', object: `${value} to ${name}` }
+    : { verb: 'set', object: `${name} to ${value}` };
+}
+
+/** Like `diffStates`, but a short record, such as a vote, changes as a whole. So does one that is emptied, or gets another signer. */
 function listDifferences(before: Value, after: Value): Difference[] {
   const byField = groupBy(diffStates(before, after), ({ path }) => path.split('.')[0] as string);
   return [...byField].flatMap(([path, parts]) => {
@@ -43,7 +74,10 @@ function listDifferences(before: Value, after: Value): Difference[] {
     const isRecord = parts.every((part) => part.path !== path && !part.path.includes('['));
     const isShort = describeNested(whole).length <= MAX_VALUE_LENGTH;
     const isResigned = parts.some((part) => isSignerField(part.path, part.after));
-    return (isRecord && isShort) || isResigned ? { path, before: null, after: whole, removed: false } : parts;
+    const isCleared = whole !== null && isEmpty(whole);
+    return (isRecord && isShort) || isResigned || isCleared
+      ? { path, before: null, after: whole, removed: false }
+      : parts;
   });
 }
 
@@ -237,46 +271,38 @@ export class SceneTeller {
     return [`${conjugate('update')} ${formatList([...changed]) || 'the state'}`];
   }
 
-  /** Lists the changes of state that are short enough to tell, as a verb and the rest. Bookkeeping is left out. */
+  /**
+   * Lists the changes of state, as a verb and the rest. A reset is always told, because forgetting is a common bug. Of a change that is
+   * not told, the field is named.
+   */
   private listChanges(own: readonly Step[]): [string, string][] {
     const { words, attack } = this;
     const { cause, at } = own[0] as Step;
-    if (cause.kind !== 'message' && cause.kind !== 'timer') return [];
+    if (!['message', 'timer', 'recover'].includes(cause.kind)) return [];
     const round = findRoundAt(attack.rounds, at);
     const last = own.at(-1)?.events.at(-1) as RunEvent;
-    const acts = this.isDecisive(own);
-    const changes = listDifferences(
-      words.simplifyState(cause.before),
-      words.simplifyState(last.after),
-    ).flatMap(({ path, before, after, removed }): [string, string, string][] => {
-      const name = formatPath(path) || 'the state';
-      const isCounter =
-        cause.kind === 'timer' && name.split('.').at(-1) === round.noun && after === round.number;
-      const isReset = removed || after === null || describeNested(after) === 'empty';
-      const isTally = describeNested(after).startsWith('signed by');
-      if (
-        isCounter ||
-        holdsMessage(after) ||
-        (isTally && acts) ||
-        (isReset && (acts || cause.kind === 'timer'))
-      )
-        return [];
-      if (!Array.isArray(after))
-        return [['set', describeNested(after).replace(/^signed by/, 'the signatures of'), name]];
-      const isLonger = Array.isArray(before) && deepEqual(before, after.slice(0, before.length));
-      if (own.some(isAction)) return [];
-      return isLonger
-        ? [['add', formatList(after.slice(before.length).map(describeNested)), name]]
-        : [['set', describeNested(after), name]];
-    });
-    const short = changes.filter(([, value]) => value.length <= MAX_VALUE_LENGTH);
-    if (short.length > MAX_CHANGES) return [];
-    return [...groupBy(short, ([verb]) => verb)].map(([verb, all]) => [
+    // The heading of the round says this already.
+    const isRoundCounter = ({ path, after }: Difference): boolean =>
+      cause.kind === 'timer' && path.split('.').at(-1) === round.noun && after === round.number;
+    const all = listDifferences(words.simplifyState(cause.before), words.simplifyState(last.after))
+      .filter((difference) => !isRoundCounter(difference))
+      .map((difference) => ({ ...difference, change: describeChange(difference, own.some(isAction)) }));
+    const short = all.filter(({ change }) => change !== null);
+    const told = short.length > MAX_CHANGES ? short.filter(({ after }) => isEmpty(after)) : short;
+    const untold = distinct(
+      all
+        .filter((one) => !told.includes(one))
+        .map(({ path }) => formatPath(path).split('[')[0] || 'the state'),
+    );
+    const byVerb = groupBy(
+      told.flatMap(({ change }) => change ?? []),
+      ({ verb }) => verb,
+    );
+    const phrases = [...byVerb].map(([verb, changes]): [string, string] => [
       verb,
-      formatList(
-        all.map(([, value, name]) => (verb === 'set' ? `${name} to ${value}` : `${value} to ${name}`)),
-      ),
+      formatList(changes.map(({ object }) => object)),
     ]);
+    return untold.length > 0 ? [...phrases, ['update', formatList(untold)]] : phrases;
   }
 
   private listSends(own: readonly Step[], isPlural: boolean): string[] {

@@ -14,9 +14,6 @@ const IDENTIFIER = /^[\p{L}_$<][^,.]*$/u;
 
 const clarifyKey = (key: string): string => (IDENTIFIER.test(key) ? key : `[${key}]:`);
 
-/** A string that would be read as a value of another type. */
-const AMBIGUOUS = /^(-?[\d.]+(e[+-]?\d+)?|true|false|none|empty)$/;
-
 export class Wording {
   readonly signatures: SignatureIndex;
   private readonly names: readonly string[];
@@ -78,10 +75,10 @@ export class Wording {
     return fields.length > 0 ? Object.fromEntries(fields) : this.simplify(state, undefined, true);
   }
 
-  /** Returns a value whose certificates are condensed, and whose keys and strings cannot be misread in prose. */
+  /** Returns a value whose certificates are condensed, and whose keys cannot be misread in prose. */
   private simplify(value: Value, sender?: number, keepsEntries = false): Value {
     const clarify = (part: Value): Value => {
-      if (isLeaf(part)) return typeof part === 'string' && AMBIGUOUS.test(part) ? `'${part}'` : part;
+      if (isLeaf(part)) return part;
       if (Array.isArray(part)) return part.map(clarify);
       return Object.fromEntries(
         Object.entries(part).map(([key, inner]) => [clarifyKey(key), clarify(inner)]),
