@@ -62,7 +62,8 @@ export function benchByzantine(): void {
     const countWrong = (verdict: string): number =>
       rows.filter(
         (row) =>
-          row.verdict === verdict && row.nodes >= countNodes(row.traitors) === (verdict === 'violated'),
+          (row.verdict === 'violated') === (verdict === 'violated') &&
+          row.nodes >= countNodes(row.traitors) === (verdict === 'violated'),
       ).length;
     const steps = rows.reduce((sum, row) => sum + row.steps, 0);
     printRow(

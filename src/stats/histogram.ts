@@ -116,20 +116,30 @@ export function mergeHistograms(a: Histogram, b: Histogram): Histogram {
 export const areHistogramsEqual = (a: Histogram, b: Histogram): boolean =>
   Object.keys({ ...a, ...b }).every((value) => a[value] === b[value]);
 
+/** The two kinds of measure are easily confused, which shows as a TypeError or an undefined result. */
+const ARGUMENTS = {
+  end: 'Its argument is the end of a run, as in ({ nodes }) => …; only measure() passes the whole run.',
+  run: 'Its argument is the whole run, whose final nodes are in run.end.nodes.',
+};
+
 /** Calls a user-supplied measure and validates its result. */
 export function evaluateMeasure<Input>(
   what: string,
   measure: (input: Input) => unknown,
   input: Input,
+  argument: keyof typeof ARGUMENTS,
 ): number | null {
   let result: unknown;
   try {
     result = measure(input);
   } catch (error) {
-    throw new ArgumentError(`${what} threw ${formatThrown(error)}.`, { cause: error });
+    throw new ArgumentError(
+      `${what} threw ${formatThrown(error)}.${error instanceof TypeError ? ` ${ARGUMENTS[argument]}` : ''}`,
+      { cause: error },
+    );
   }
   if (result === null || (typeof result === 'number' && Number.isFinite(result))) return result;
   throw new ArgumentError(
-    `${what} must return a finite number, or null for no value, but returned ${formatValue(result)}.`,
+    `${what} must return a finite number, or null for no value, but returned ${formatValue(result)}.${result === undefined ? ` ${ARGUMENTS[argument]}` : ''}`,
   );
 }

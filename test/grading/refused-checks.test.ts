@@ -11,7 +11,7 @@ async function grade(answer: string, checks: string) {
     const build = (role, parts) => () => system({ nodes: 3, role, ...parts });
     const sizes = { nodes: [3], traitors: [0] };
     const inputs = [1, 1, 1];
-    const passes = (rows) => rows[0].verdict === 'open';
+    const passes = (rows) => rows[0].verdict !== 'violated';
     module.exports.default = [{ own: assignment({ name: 'own', points: 4, checks: (role) => ${checks} }) }];`;
   const cell = `check.own(machine({ state: () => ({}), ${answer} }));`;
   const [graded] = await gradeSources([cell], { course: { points: {}, program } });

@@ -83,8 +83,8 @@ const PROPERTIES = 'properties: [consistency, unanimity, termination]';
 const TIMED = `${PROPERTIES}, timing: 'synchronous'`;
 
 test.for<[what: string, check: string]>([
-  ['properties', `attack(withRole(answer), 3, 0, { ${PROPERTIES} }).verdict === 'open'`],
-  ['properties and timing', `attack(withRole(answer), 3, 0, { ${TIMED} }).verdict === 'open'`],
+  ['properties', `attack(withRole(answer), 3, 0, { ${PROPERTIES} }).verdict !== 'violated'`],
+  ['properties and timing', `attack(withRole(answer), 3, 0, { ${TIMED} }).verdict !== 'violated'`],
   [
     'verify',
     `verify(system({ nodes: 3, role: answer }), { engine: fuzz, ${TIMED}, values: [0, 1], limits: { steps: 500 } })`,

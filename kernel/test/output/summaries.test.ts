@@ -202,3 +202,23 @@ test('a summary stored by 1.10.0 is shown without its next call, and the export 
   }
   expect(warnings).toEqual([expect.stringMatching(/^cell 2 .*: the caption "Figure 1" is given to/)]);
 });
+
+test("the kernel's compiler accepts the rows of tolerance in table, with their parameters", async () => {
+  const outputs = await runCell(`
+    const byName = tolerance(({ nodes, name }) => system({ nodes, name, role: voter }), { nodes: 3, traitors: 0, name: ['a', 'b'] });
+    const firstName: string = byName[0].name;
+    show(table(sizes));
+    show(table(byName, { columns: ['name', 'nodes', 'verdict'] }));
+    show(table(byName.map((row) => ({ ...row, firstName }))));`);
+  expect(outputs.map(({ data }) => data?.['text/plain'])).toEqual(
+    Array(3).fill(expect.stringContaining('proved')),
+  );
+});
+
+test("a property that reads an earlier cell's list of inputs is refused", async () => {
+  await kernel.run("import { always } from 'quorumlab'; const ones = [1, 1, 1];");
+  const answer = await kernel.run(`
+    const outer = always('outer', ({ nodes }) => nodes.every((node) => node.decided !== 1 || ones[0] === 1));
+    tolerance(({ nodes }) => system({ nodes, role: voter, inputs: ones }), { nodes: 3, traitors: 0 }, { properties: [outer] });`);
+  expect(JSON.stringify(answer)).toContain('reads the outer list `ones`');
+});

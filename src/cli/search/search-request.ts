@@ -20,6 +20,8 @@ export interface SearchRequest {
   readonly engine: 'explore' | 'fuzz' | 'tolerance';
   readonly source: string;
   readonly given: { readonly [name: string]: number | string };
+  /** For `tolerance`, the parameters that have several values. `given` has the first of each. */
+  readonly axes?: { readonly [name: string]: readonly (number | string)[] };
   readonly flags: Flags;
   /** Parameters that do not apply to the search. */
   readonly excluded: readonly string[];

@@ -35,6 +35,8 @@ interface Place {
   readonly value: unknown;
   /** Whether the code only looks up single entries, and so does not notice further ones. */
   readonly isTable?: boolean;
+  /** The list from which the code takes the value, as `inputs` in `inputs[0]`. */
+  readonly list?: Pick<Place, 'name' | 'value'> | undefined;
 }
 
 interface Change extends Omit<Place, 'route'> {
@@ -92,6 +94,20 @@ export function findWrittenVariable(functions: readonly object[]): string | unde
       return variables;
     });
     return written[0];
+  });
+}
+
+/** Returns the name under which a function, or a helper, reads the entries of one of these lists. */
+export function findListVariable(reader: object, lists: readonly unknown[]): string | undefined {
+  return withScopes((getScopes) => {
+    let found: string | undefined;
+    recordValues(reader, (owner) => {
+      const variables = readVariables(owner, getScopes);
+      const read = variables.places.flatMap((place) => (place.list ? [place.list, place] : place));
+      found ??= read.find(({ value }) => lists.includes(value))?.name;
+      return variables;
+    });
+    return found;
   });
 }
 
@@ -212,8 +228,9 @@ const isCollection = (value: unknown): boolean =>
 function followReference(variable: string, captured: unknown, { members }: Reference): Omit<Place, 'route'> {
   let name = variable;
   let value = captured;
+  let list: Place['list'];
   for (const member of members) {
-    if (member === null) return { name, value, isTable: true };
+    if (member === null) return { name, value, list, isTable: true };
     if (!isObject(value) || types.isProxy(value)) break;
     const [inner] = readMember(value, member);
     const holdsVariables = isNamespace(value) || value === globalThis;
@@ -221,8 +238,9 @@ function followReference(variable: string, captured: unknown, { members }: Refer
     const usesOwner =
       typeof inner === 'function' ? analyseSource(inner).usesThis : inner === undefined && member in value;
     if (usesOwner && !holdsVariables) break;
+    if (Array.isArray(value) && member !== 'length') list ??= { name, value };
     name = holdsVariables ? removeScopePrefix(`${name}.${member}`) : `${name}.${member}`;
     value = inner;
   }
-  return { name, value };
+  return { name, value, list };
 }

@@ -95,6 +95,8 @@ export const snapshot = experiment({
   specification: {
     ...SNAPSHOT,
     losesOnlyMarkers: true,
+    describeVariant: ({ initiators }) =>
+      Number(initiators) > 1 && 'Each initiator takes a snapshot of its own, with its own markers.',
     overhead: {
       time: `the ${TAKEN} ms before the snapshot starts`,
       messages: `${PAYMENTS} transfers per node`,

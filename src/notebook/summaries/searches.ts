@@ -7,6 +7,7 @@ import { listTableNames } from '../../figures/diagrams/round-table/round-table.j
 import {
   describeDoubts,
   describeEffort,
+  describeParameters,
   describeSearched,
   describeSize,
   nameResult,
@@ -53,11 +54,12 @@ function tellAttacks(verdicts: readonly FuzzVerdict[]): string | undefined {
 export function summarizeToleranceRow(row: ToleranceRow): Summary {
   const { attack, property, run } = row;
   const rows = [{ ...row, protocol: '' }];
+  const parameters = describeParameters(row);
   // The remedies for weak evidence would repeat the row's warning, if it has one.
   const doubts = row.withoutTraitors || row.warning === undefined ? summarizeDoubts(row) : '';
   return {
     lines: [
-      `The tolerance of ${nameSystem(row.system, {})} with ${describeSize(row)}: ${nameResult(row)}.`,
+      `The tolerance of ${nameSystem(row.system, {})} with ${describeSize(row)}${parameters && ` (${parameters})`}: ${nameResult(row)}.`,
       property !== null && `The attack violates ${nameProperty(property)}.`,
     ],
     caveats: [

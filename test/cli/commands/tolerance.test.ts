@@ -152,3 +152,29 @@ it('tolerance searches crashes with --crashed, and names the flags that a machin
     /4 +1 +broken +consistency/,
   );
 });
+
+it('tolerance takes several values of a parameter, and gives a proof the verdict holds', async () => {
+  const file = join(folder, 'extra-round.mjs');
+  writeFileSync(
+    file,
+    `import { inRounds, system } from 'quorumlab';
+    export default ({ nodes = 4, extra = false } = {}) => system({ nodes, role: inRounds({
+      rounds: extra ? 2 : 1,
+      values: [0, 1],
+      state: ({ input }) => ({ least: input }),
+      send: (me) => me.least,
+      receive(me, heard, round, node) {
+        if (heard.includes(0)) me.least = 0;
+        if (round === (extra ? 2 : 1)) node.decide(me.least);
+      },
+    }) });`,
+  );
+  const call = ['tolerance', file, '--nodes', '4', '--crashed', '1', '--extra', 'false,true'];
+  expect(JSON.parse((await called([...call, '--json'])).stdout)).toMatchObject([
+    { extra: false, verdict: 'violated' },
+    { extra: true, verdict: 'holds' },
+  ]);
+  const { code, stdout } = await called(call);
+  expect(code).toBe(0);
+  expect(stdout).toMatch(/^extra +nodes.*With 4 nodes and 1 crash \(extra false\):/s);
+});

@@ -1,75 +1,93 @@
-/** A system's own outcomes and measures under a search, whose worst case is that for success. */
-import { expect, test } from 'vitest';
-import { compare, curve, type End, inRounds, system, table } from '../../../src/index.js';
-import { captureWarnings } from './protocols.js';
+/** The results of `compare` explain a system's own outcomes, measures and size. */
+// @module-tag long
+import {
+  type AnyState,
+  compare,
+  curve,
+  inRounds,
+  lossCurve,
+  machine,
+  measure,
+  sample,
+  snapshot,
+  sweep,
+  system,
+  table,
+  tolerance,
+} from 'quorumlab';
+import { expect, onTestFinished, test, vi } from 'vitest';
 
-const countDecisions = ({ nodes }: End): number =>
-  new Set(nodes.filter(({ crashed, byzantine }) => !crashed && !byzantine).map(({ decided }) => decided))
-    .size;
-
-/** Each node decides the least value that it hears in one round. Then f crashes can leave f + 1 different decisions. */
-function createFlood(inputs: number[]) {
-  const role = inRounds({
-    rounds: 1,
-    values: inputs,
-    state: ({ input }) => ({ least: input }),
-    send: (me) => me.least,
-    receive: (_me, heard, _round, node) => node.decide(Math.min(...heard.filter((one) => one !== null))),
+function listenForWarnings(onWarning = (_text: string): void => {}): string[] {
+  const warnings: string[] = [];
+  const spy = vi.spyOn(console, 'warn').mockImplementation((text) => {
+    warnings.push(text);
+    onWarning(text);
   });
-  return system({
-    nodes: inputs.length,
-    role,
-    inputs,
-    measures: { decisions: countDecisions, last: ({ nodes }) => Number(nodes.at(-1)?.decided ?? 0) },
-    outcomes: { few: (end) => countDecisions(end) <= 2 },
-  });
+  onTestFinished(() => spy.mockRestore());
+  return warnings;
 }
 
-const flood = createFlood([0, 1, 2, 3, 4]);
-const FIXED = { trials: 20, values: 'fixed' } as const;
+const role = machine<object, { type: 'Go' }>({
+  state: () => ({}),
+  start(_me, node) {
+    if (node.id !== 0) return;
+    node.decide('attack');
+    node.send(1, { type: 'Go' });
+  },
+  on: { Go: (_me, _go, _from, node) => node.decide('attack') },
+});
+const FEW = { trials: 20 };
 
-test('have their range over all crashes, which the caption gives and a curve can draw', async () => {
-  captureWarnings();
-  const rows = compare(flood, { crashed: [1, 2] }, FIXED);
-  expect(rows.map(({ decisions }) => [decisions?.lowest, decisions?.highest])).toEqual([
-    [1, 2],
-    [1, 3],
-  ]);
-  expect(rows.map(({ few }) => [few?.lowest, few?.highest])).toEqual([
-    [1, 1],
-    [0, 1],
-  ]);
-
-  const { caption } = curve(rows, { x: 'crashed', y: 'decisions' });
-  expect(caption).toContain('“decisions” is measured in the case that leaves the fewest successes');
-  expect(caption).toMatch(/Over all cases, “decisions” is 1 to 2 \(.*1.*\) and 1 to 3 \(.*2.*\)\./);
-  expect(curve(rows, { x: 'crashed', y: 'few' }).caption).toMatch(/“few” is 100% \(.*\) and 0% to 100%/);
-  expect((await Reflect.get(table(rows), Symbol.for('Jupyter.display'))())['text/plain']).toContain('1 to 3');
-
-  const highest = curve(compare(flood, { crashed: [0, 1, 2] }, FIXED), {
-    x: 'crashed',
-    y: 'decisions highest',
+test('own outcomes get no warning, come first in a table, and are told from the verdicts of consensus', () => {
+  const warnings = listenForWarnings();
+  const generals = system({
+    nodes: 2,
+    role,
+    outcomes: { alone: ({ nodes }) => nodes[1]?.decided === undefined },
   });
-  expect(highest.data.some(({ y }) => String(y) === '1,2,3')).toBe(true);
-  expect(highest.caption).not.toContain('fewest successes');
-  expect(curve(rows, { x: 'crashed', y: 'success' }).caption).not.toContain('Over all cases');
+  const rows = compare(generals, { loss: [0, 0.5] }, FEW);
+  expect(warnings).toEqual([]);
+  const text = Reflect.get(table(rows), Symbol.for('Jupyter.display'))()['text/plain'];
+  expect(text).toMatch(/Alone.*Success as consensus.*Unsafe as consensus/);
+  expect(text).toContain('A run is unsafe if');
+  expect(lossCurve(rows).caption).toContain('Success means that all correct nodes decide the same');
 });
 
-test('have their range over all inputs', () => {
-  captureWarnings();
-  const [row] = compare(createFlood([0, 1, 2]), { loss: 0 }, { trials: 20, values: [0, 1, 2] });
-  expect(row?.last).toMatchObject({ lowest: 0, highest: 2 });
+test('a measure that expects the other argument is told which one it gets', () => {
+  const warnings = listenForWarnings();
+  const ofRun = system({ nodes: 2, role, measures: { first: (run: AnyState) => run.end.nodes.length } });
+  compare(ofRun, { loss: 0 }, FEW);
+  expect(warnings).toEqual([expect.stringContaining('Its argument is the end of a run')]);
+  expect(warnings[0]).not.toContain('has no state');
+  expect(() => sample(ofRun, FEW)).toThrow('Its argument is the end of a run');
+  const ofEnd = { count: ({ nodes }: AnyState) => nodes.length };
+  expect(() => measure(system({ nodes: 2, role }), ofEnd, FEW)).toThrow('run.end.nodes');
+});
+
+test('a caption says that several initiators do not share a snapshot', () => {
+  const SENTENCE = 'Each initiator takes a snapshot of its own';
+  const rows = compare(snapshot, { nodes: 3, initiators: [1, 2] }, FEW);
+  const axes = { x: 'initiators', y: 'messages' } as const;
+  expect(curve(rows, axes).caption.split(SENTENCE)).toHaveLength(2);
+  expect(curve(rows.slice(0, 1), axes).caption).not.toContain(SENTENCE);
+  expect(lossCurve(sweep(snapshot, { initiators: 2, loss: [0, 0.1] }, FEW)).caption).toContain(SENTENCE);
 });
 
 test.each([
-  ['case', { crashed: [1, 2], loss: 0.1 }, 'crashed'],
-  ['attack', { traitors: [0, 1] }, 'traitors'],
-] as const)('have no range if not every %s is run, and the caption says whose they are', (kind, grid, x) => {
-  captureWarnings();
-  const rows = compare(createFlood([0, 1, 2]), grid, { ...FIXED, plans: 5 });
-  expect(rows.map(({ decisions }) => decisions?.highest)).toEqual([undefined, undefined]);
-  const { caption } = curve(rows, { x, y: 'decisions' });
-  expect(caption).toContain(`“decisions” is measured in the ${kind} that leaves the fewest successes`);
-  expect(caption).not.toContain('Over all cases');
-  expect(() => curve(rows, { x, y: 'decisions highest' })).toThrow(/decisions highest/);
+  [500, 202],
+  [5, 4000],
+])('%i nodes with %i rounds are announced before any long run', (nodes, rounds) => {
+  // The user interrupts the call on reading the warning.
+  listenForWarnings((text) => {
+    throw new Error(text);
+  });
+  const king = inRounds({
+    rounds,
+    values: [0, 1],
+    send: (_me, round, node) => (node.id === round ? 1 : null),
+    receive() {},
+  });
+  const build = () => system({ nodes, role: king });
+  expect(() => compare(build, { traitors: 1 })).toThrow(/one run has up to .* minutes or hours/);
+  expect(() => tolerance(build, { nodes, traitors: 1 })).toThrow(/one run has up to .* minutes or hours/);
 });

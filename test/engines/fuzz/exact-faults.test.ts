@@ -148,10 +148,10 @@ test('the search agrees with every pattern of loss in the simulator, on generate
     });
     const [row] = tolerance(() => system({ nodes, role }), { nodes: [nodes] }, { ...ANY_LOSS, properties });
     expect(row?.search).toBe('exact');
-    expect(row?.verdict === 'open').toBe(isSafe);
+    expect(row?.verdict === 'holds').toBe(isSafe);
     return row?.verdict;
   });
-  expect(new Set(verdicts)).toEqual(new Set(['open', 'violated']));
+  expect(new Set(verdicts)).toEqual(new Set(['holds', 'violated']));
 });
 
 /** Returns null if the run has fewer messages than are to be lost. */
@@ -191,10 +191,10 @@ test('the search agrees with running every crash in the simulator, on generated 
       { ...options, ...CRASH },
     );
     expect(row?.search).toBe('exact');
-    expect(row?.verdict === 'open').toBe(each?.success.rate === 1);
+    expect(row?.verdict === 'holds').toBe(each?.success.rate === 1);
     return row?.verdict;
   });
-  expect(new Set(verdicts)).toEqual(new Set(['open', 'violated']));
+  expect(new Set(verdicts)).toEqual(new Set(['holds', 'violated']));
 });
 
 test('maps and stories speak of crashes and of lost messages', () => {

@@ -111,7 +111,7 @@ test.each([
     };
     expect(search((end, built) => isExpected(end, built))).toMatchObject({
       search: 'exact',
-      verdict: 'open',
+      verdict: 'holds',
     });
     expect([...expected].filter((end) => !reached.has(end))).toEqual([]);
 

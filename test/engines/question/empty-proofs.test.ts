@@ -37,7 +37,7 @@ test('properties that hold only because the inputs are ignored, or nobody decide
       // Without traitors, all these protocols agree.
       const [row] = tolerance(protocol, { nodes: [design.nodes], traitors: [0] }, { properties: [property] });
       const caveat = design.slip === 'never decides' ? 'no decisions' : 'inputs ignored';
-      expect(row?.verdict).toBe('open');
+      expect(row?.verdict).toBe(row?.proved ? 'holds' : 'open');
       expect(row?.proved ?? row?.caveats).toEqual(design.slip === 'none' || [caveat]);
       expect(toleranceMap([row!]).caption.includes('Proved')).toBe(design.slip === 'none');
       met(design.slip);

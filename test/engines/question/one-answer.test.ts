@@ -46,7 +46,7 @@ test('tolerance and compare give the verdict of a brute force, for rounds and fo
         // A machine has no default properties, and is asynchronous by default.
         const verdicts = tolerance(protocol, sizes, style === 'machine' ? { ...CONSENSUS, ...BUDGET } : {});
         expect(
-          verdicts.map(({ verdict }) => verdict === 'open'),
+          verdicts.map(({ verdict }) => verdict !== 'violated'),
           `tolerance of ${style}`,
         ).toEqual(expected);
         const rates = compare(protocol, sizes, style === 'machine' ? BUDGET : {}).map(

@@ -43,7 +43,10 @@ export function findInputFields(groups: readonly RunsByInput[], values: readonly
       for (const [key, { name, parts }] of run) {
         if ([...parts].some((part) => part !== null)) unanimousNames.add(omitIndex(name));
         for (const [j, other] of runs.slice(0, i).entries()) {
-          const form = compareContents(parts, other.get(key)?.parts, [values[i] as Value, values[j] as Value]);
+          const form = compareContents(parts, other.get(key)?.parts, [
+            values[i] as Value,
+            values[j] as Value,
+          ]);
           if (form !== null) add(name, form);
         }
       }

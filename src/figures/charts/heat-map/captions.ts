@@ -28,7 +28,7 @@ import {
 } from '../axis-titles.js';
 import { formatOpening, type Opening } from '../caption-opening.js';
 import { formatCutoffNote, nameRates, UNPROVEN_KEY } from '../captions.js';
-import { formatTraitorNote } from '../comparison/describe-method.js';
+import { formatSampleNotes } from '../comparison/describe-method.js';
 import { describeScope, listSubjects } from '../describe-scope.js';
 import { nameProtocol } from '../describe-subject.js';
 import { FEW_ATTACKS_KEY, hasFewAttacks } from '../few-attacks.js';
@@ -181,7 +181,7 @@ export function formatCaption<R>(map: HeatMap<R>, opening: Opening): string {
       ? ' A cell that is struck out has no value.'
       : '',
     formatCutoffNote(cells.map(({ row }) => row as object)),
-    formatTraitorNote(cells.map(({ row }) => row as object)),
+    formatSampleNotes(cells.map(({ row }) => row as object)),
   ].join('');
 }
 

@@ -5,7 +5,7 @@ import { formatList } from '../../../util/format-text.js';
 import { decapitalize } from '../../core/format-text.js';
 import { describeRowSources, isSimulated } from '../../core/provenance.js';
 import { formatCutoffNote, nameSystem } from '../captions.js';
-import { describeMethod, formatTraitorNote } from '../comparison/describe-method.js';
+import { describeMethod, formatSampleNotes } from '../comparison/describe-method.js';
 import type { PointRow } from '../heat-map/cells.js';
 import type { Table } from './table.js';
 
@@ -20,7 +20,7 @@ export function describeRows(
     /string|number/.test(typeof value) && rows.every((row) => row[name] === value);
   const isAllSimulated = rows.every(isSimulated);
   const method =
-    `${formatCutoffNote(rows)}${formatTraitorNote(rows)} ${describeMethod(rows, drawn, isCumulative)}`.trim();
+    `${formatCutoffNote(rows)}${formatSampleNotes(rows)} ${describeMethod(rows, drawn, isCumulative)}`.trim();
   return {
     sources,
     fixed: Object.fromEntries(Object.entries(rows[0] ?? {}).filter(isShared)),

@@ -26,7 +26,7 @@ import {
   listSystems,
 } from '../axis-titles.js';
 import { describeSystem, formatCutoffNote, formatTrials, formatWarning, listFixed } from '../captions.js';
-import { formatTraitorNote } from '../comparison/describe-method.js';
+import { formatSampleNotes } from '../comparison/describe-method.js';
 import { complementEstimate, type Exact, nameFailure } from '../line-chart/series.js';
 import { addMessageMeasure, listPlottableMeasures } from '../message-measure.js';
 import { noteOmittedOutcomes } from '../omitted-outcomes.js';
@@ -344,7 +344,7 @@ function describeSweeps(
     subject: formatList(subjects),
     remarks:
       formatCutoffNote(samples) +
-      formatTraitorNote(samples) +
+      formatSampleNotes(samples) +
       distinct(datasets.map(({ sweep }) => formatWarning(sweep))).join(''),
   };
 }

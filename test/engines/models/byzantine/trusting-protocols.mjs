@@ -33,7 +33,8 @@ export const ENCODINGS = {
   },
 };
 
-const listSenderInputs = (nodes, input) => Array.from({ length: nodes }, (_, id) => (id === 0 ? input : null));
+const listSenderInputs = (nodes, input) =>
+  Array.from({ length: nodes }, (_, id) => (id === 0 ? input : null));
 
 /** Bracha's reliable broadcast, with the votes kept by value. At five nodes, it needs four echoes. */
 export function createBracha({ nodes, echoes }, { values, write, read } = ENCODINGS['a bit']) {
@@ -241,7 +242,11 @@ export const TRUSTING_PROTOCOLS = {
       },
     ]),
   ),
-  'a relay of lists': { right: createRelay({ nodes: 4 }), faulty: createRelay({ nodes: 3 }), problem: CONSENSUS },
+  'a relay of lists': {
+    right: createRelay({ nodes: 4 }),
+    faulty: createRelay({ nodes: 3 }),
+    problem: CONSENSUS,
+  },
   'a phase king that abstains with null': {
     right: createAbstainingKing({ nodes: 4, quorum: 3 }),
     faulty: createAbstainingKing({ nodes: 4, quorum: 2 }),
