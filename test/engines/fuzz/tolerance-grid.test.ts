@@ -8,6 +8,7 @@ import {
   compare,
   inRounds,
   oralMessages,
+  paxos,
   system,
   table,
   tolerance,
@@ -109,6 +110,12 @@ test.each([
   [{ loss: [0, 0.1] }, /cannot have `loss`.*lose: 'any'/],
 ])('the grid %o is refused', (axis, message) => {
   expect(() => tolerance(crusader, { ...FOUR, quorum: 3, ...axis }, WEAKLY)).toThrow(message);
+});
+
+test('`depth` is refused for a built-in protocol that does not depend on it', () => {
+  expect(() => tolerance(paxos, { ...FOUR, depth: [0, 1] })).toThrow(
+    /has `depth`, but the protocol does not/,
+  );
 });
 
 test('the map has a panel for each value, whose boundary gets that value', async () => {

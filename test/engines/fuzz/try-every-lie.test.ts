@@ -145,7 +145,7 @@ test('the search agrees with brute force on generated protocols', () => {
     expect(row?.verdict !== 'violated').toBe(survivesEveryRun(role, properties));
     return row?.verdict;
   });
-  expect(verdicts).toEqual(expect.arrayContaining(['holds', 'violated']));
+  expect(new Set(verdicts.map((verdict) => verdict === 'violated'))).toEqual(new Set([true, false]));
 });
 
 test('nothing is proved if a round is longer than the delay only by a rounding error', () => {

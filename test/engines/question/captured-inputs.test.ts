@@ -45,7 +45,7 @@ test.each([
 test('outcomes and measures are refused where they are evaluated', () => {
   const options = { properties: [always('true', () => true)], values: VOTES };
   const withOutcome = (name: string) =>
-    system({ ...majority, outcomes: { [name]: (end) => commits(end) && isVetoed() } });
+    system({ ...majority, outcomes: { [name]: (end: End) => commits(end) && isVetoed() } });
   expect(() => tolerance(() => withOutcome('unsafe'), SIZE, options)).toThrow(REFUSAL);
   expect(() => compare(withOutcome('overruled'), { crashed: 1 }, options)).toThrow(REFUSAL);
   expect(tolerance(() => withOutcome('overruled'), SIZE, options)).toHaveLength(1);

@@ -211,7 +211,7 @@ test('beside properties, the outcome `success` must hold too, in tolerance as in
 test('an outcome that also counts traitors is refused, in tolerance as in compare', () => {
   const outcomes = { success: ({ nodes }: End) => nodes.every(({ decided }) => decided !== undefined) };
   const build = () => system({ ...twoRoundKing({ nodes: 5, traitors: 1 }), outcomes });
-  for (const ask of [tolerance, compare])
+  for (const ask of [tolerance, compare] as (typeof tolerance)[])
     expect(() => ask(build, { nodes: [5], traitors: [1] }, CONSENSUS)).toThrow('also counts faulty nodes');
 });
 

@@ -101,7 +101,7 @@ describe('missing inputs', () => {
     const build = () => system({ ...protocol, outcomes: { success: protocol.outcomes.agreed } });
     expect(compare(build, size, QUICK)[0]?.success.rate).toBe(0);
     expect(tolerance(build, size, FEW)[0]?.verdict).toBe('violated');
-    for (const ask of [compare, tolerance])
+    for (const ask of [compare, tolerance] as (typeof tolerance)[])
       expect(readRefusal(() => ask(build, size, { values: 'fixed' }))).toContain('values: [0, 1]');
   });
 
