@@ -213,7 +213,7 @@ testRefusals('engines', {
   tolerance: [
     [() => call.tolerance(paxosRound(), few, {}), /^The first argument of tolerance\(\) must be a function/],
     [
-      () => call.tolerance(paxosRound, { nodes: 4, traitors: [1] }, {}),
+      () => call.tolerance(paxosRound, { nodes: '4', traitors: [1] }, {}),
       /^`nodes` of tolerance\(\) must be an array.*4/,
     ],
     [() => call.tolerance(paxosRound, { nodes: [2], traitors: [1] }, {}), /has no size to try/],

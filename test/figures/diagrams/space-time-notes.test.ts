@@ -109,7 +109,7 @@ describe('a diagram of OM(1)', () => {
 
   test("passes the orders to the user's own label unchanged", () => {
     const figure = spaceTime(run(generals({ nodes: 3, depth: 1, order: 1 })), { values, label: 'orders' });
-    expect(labelsOf(figure)).toContain('1');
+    expect(labelsOf(figure)).toContain("'1'");
   });
 });
 
