@@ -3,18 +3,21 @@ import { fuzz, fuzzWithoutAdvice } from '../../engines/fuzz/fuzz.js';
 import type { FuzzOptions } from '../../engines/fuzz/options.js';
 import { getCheckAuthor, runAsCheck } from '../../engines/question/check-scope.js';
 import { checkQuestion } from '../../engines/question/single-system.js';
+import type { Restriction } from '../../engines/question/suspects.js';
 import type { ExploreFaults } from '../../engines/state-space/fault-rules.js';
 import { checkProperties, type Property } from '../../engines/state-space/properties.js';
 import { resolveNodeNames } from '../../figures/core/check-arguments.js';
 import { formatQuantity } from '../../figures/core/format-text.js';
+import { describeRestriction } from '../../figures/narration/describe-restriction.js';
 import { checkSystem, type System } from '../../model/system.js';
 import { checkBoolean, checkFunction, checkRecord } from '../../util/argument-checks.js';
+import { distinct } from '../../util/collections.js';
 import { ArgumentError, QuestionError } from '../../util/errors.js';
 import { formatList } from '../../util/format-text.js';
 import type { Finding } from '../shared/feedback.js';
 
 /** What `verify` reads from the result of `explore` or `fuzz`. */
-interface Search {
+interface Search extends Restriction {
   readonly properties: readonly (Pick<Verdict, 'name' | 'kind' | 'verdict' | 'run' | 'moves' | 'cycle'> & {
     readonly faults?: ExploreFaults | null;
   })[];
@@ -142,7 +145,9 @@ export function verify(systems: System | readonly System[], options: VerifyOptio
     searches.push(search);
   }
   const checked = formatList(properties.map(({ name }) => (name.includes(' ') ? `'${name}'` : name)));
-  return { verdict: 'right', message: `Checked ${checked} in ${describeSearches(searches)}.` };
+  const restrictions = distinct(searches.map(describeRestriction)).filter(Boolean);
+  const scope = restrictions.length > 0 ? ` (${restrictions.join('; ')})` : '';
+  return { verdict: 'right', message: `Checked ${checked} in ${describeSearches(searches)}${scope}.` };
 }
 
 /** A check that was written to rely on default faults would otherwise pass wrong answers, and nobody would see it. */

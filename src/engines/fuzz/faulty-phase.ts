@@ -1,7 +1,7 @@
 import type { Toss } from '../../model/event.js';
 import type { Value } from '../../model/values/value.js';
 import { type Driver, Execution, type Pending } from '../state-space/execution.js';
-import { needsUnsentMessages } from '../state-space/fault-rules.js';
+import { keepsReserve, needsUnsentMessages } from '../state-space/fault-rules.js';
 import type { Random } from '../state-space/random.js';
 import type { EventKind, TransitionCache } from '../state-space/transition-cache.js';
 import type { Agenda, Entry } from './agenda.js';
@@ -25,6 +25,7 @@ export class FaultyPhase implements Driver {
   private held: Pending[] = [];
   /** The crashed nodes, each with the step at which it restarts. */
   private readonly down: { readonly node: number; readonly until: number }[] = [];
+  private readonly everCrashed = new Set<number>();
   /** The message that a consistent liar uses, by sender, receiver and type. */
   private readonly stories = new Map<string, Value>();
   private lastNode = 0;
@@ -108,6 +109,8 @@ export class FaultyPhase implements Driver {
     const { crashing } = this.problem.rules;
     const node = random.chance(0.5) && crashing.includes(lastNode) ? lastNode : random.pick(crashing);
     if (left.crash === 0 || !execution.isUp(node)) return false;
+    if (!keepsReserve(this.problem.rules, [...this.everCrashed, node])) return false;
+    this.everCrashed.add(node);
     left.crash -= 1;
     execution.control('crash', node);
     if (this.cutsBroadcasts && random.chance(0.7)) this.leaveUnsent(node);

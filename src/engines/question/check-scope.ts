@@ -16,3 +16,12 @@ export function runAsCheck<Result>(author: CheckAuthor, check: () => Result): Re
     current = outer;
   }
 }
+
+let restrictions = 0;
+
+/** Records that a search obeys a system's `loyal` or `faulty`, which a check must not take from an answer. */
+export function noteRestriction(): void {
+  restrictions++;
+}
+
+export const countRestrictions = (): number => restrictions;

@@ -1,6 +1,6 @@
 import type { System } from '../../model/system.js';
 import { deepEqual } from '../../model/values/value.js';
-import type { FaultRules } from './fault-rules.js';
+import { type FaultRules, isReserved, keepsReserve } from './fault-rules.js';
 import { initialLocals } from './initial-local-states.js';
 import { type Move, rejectMove } from './moves.js';
 import { Replay } from './replay.js';
@@ -15,6 +15,7 @@ export function advanceRules(system: System, rules: FaultRules, moves: readonly 
   if (moves.length === 0) return rules;
   const replayed = new Replay(system, initialLocals(system));
   const left = { lose: rules.lose, duplicate: rules.duplicate, crash: rules.crash, recover: rules.recover };
+  const crashed: number[] = [];
   for (const [i, move] of moves.entries()) {
     const kind = move.move;
     const isPartOfCrash = kind === 'lose' && move.unsent && !replayed.isUp(move.from);
@@ -27,8 +28,19 @@ export function advanceRules(system: System, rules: FaultRules, moves: readonly 
       if (left[kind] === 0)
         rejectMove(i, move, `it exceeds the budget \`faults.${kind}\`, which is ${rules[kind]}`);
       if ('node' in move && !rules.crashing.includes(move.node)) {
-        rejectMove(i, move, `node ${move.node} is Byzantine or is not listed in \`faults.crash.nodes\``);
+        rejectMove(
+          i,
+          move,
+          `node ${move.node} is Byzantine or is not listed in \`faults.crash.nodes\`, or the system's \`loyal\` or \`faulty\` spares it`,
+        );
       }
+      if (kind === 'crash') crashed.push(move.node);
+      if (!keepsReserve(rules, crashed))
+        rejectMove(
+          i,
+          move,
+          "the rest of the budget `faults.crash` belongs to the nodes in the system's `faulty`",
+        );
       left[kind] -= 1;
     }
     if (kind === 'lie' && !rules.byzantine.get(move.from)?.some((one) => deepEqual(one, move.message))) {
@@ -36,5 +48,15 @@ export function advanceRules(system: System, rules: FaultRules, moves: readonly 
     }
     replayed.make(move, i);
   }
-  return { ...rules, ...left, from: replayed.position() };
+  return { ...spendReserve(rules, crashed), ...left, from: replayed.position() };
+}
+
+/** Once the other nodes have used up their part of the budget, only the reserved ones may still crash. */
+function spendReserve(given: FaultRules, crashed: readonly number[]): FaultRules {
+  const { reserved, ...rules } = given;
+  if (reserved === undefined) return given;
+  const spent = new Set(crashed.filter((node) => !isReserved(given, node)));
+  return spent.size < reserved.others
+    ? { ...rules, reserved: { ...reserved, others: reserved.others - spent.size } }
+    : { ...rules, crashing: rules.crashing.filter((node) => isReserved(given, node) || spent.has(node)) };
 }

@@ -1,4 +1,4 @@
-import type { FaultRules } from './fault-rules.js';
+import { countSharedCrashes, type FaultRules, isReserved } from './fault-rules.js';
 import {
   type Behaviour,
   CRASH,
@@ -71,7 +71,7 @@ export class StateSpace {
 
   initial(): GlobalState {
     const { behaviour } = this;
-    const { from: position, lose, duplicate, crash, recover } = this.rules;
+    const { from: position, lose, duplicate, recover } = this.rules;
     const pending: PendingEntry[] = [];
     for (const { from, to, message } of position?.messages ?? []) {
       this.schedule(pending, behaviour.pending({ node: to, event: { event: 'message', from, message } }));
@@ -80,7 +80,7 @@ export class StateSpace {
       this.schedule(pending, behaviour.pending({ node, event: { event: 'timer', name } }));
     }
     const locals = position?.locals.map((local, node) => behaviour.local(node, local)) ?? behaviour.beginning;
-    return { locals, budgets: [lose, duplicate, crash, recover], pending };
+    return { locals, budgets: [lose, duplicate, countSharedCrashes(this.rules), recover], pending };
   }
 
   /**
@@ -118,7 +118,8 @@ export class StateSpace {
     this.lies ??= listByzantineMessages(behaviour, this.rules);
     for (const lie of this.lies) if (indexOf(pending, lie) < 0) yield encode(MOVE.lie, lie, 0);
     for (const node of this.rules.crashing) {
-      if (budgets[CRASHES] && countOutcomes(node, CRASH)) yield encode(MOVE.crash, node, 0);
+      const mayCrash = budgets[CRASHES] || isReserved(this.rules, node);
+      if (mayCrash && countOutcomes(node, CRASH)) yield encode(MOVE.crash, node, 0);
       const outcomes = budgets[RECOVERIES] ? countOutcomes(node, RECOVER) : 0;
       for (let i = 0; i < outcomes; i++) yield encode(MOVE.recover, node, i);
     }
@@ -140,7 +141,7 @@ export class StateSpace {
     else if (kind === MOVE.lie) this.schedule(pending, subject);
     else if (kind === MOVE.recover) budgets = spend(budgets, RECOVERIES);
     else if (kind === MOVE.crash) {
-      budgets = spend(budgets, CRASHES);
+      if (!isReserved(this.rules, subject)) budgets = spend(budgets, CRASHES);
       pending = pending.filter(({ event }) => !behaviour.timers[subject]?.includes(event));
     } else if (kind !== MOVE.start) {
       const queue = this.queueOf(subject);

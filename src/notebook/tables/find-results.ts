@@ -1,4 +1,5 @@
 /* Finds the columns of a table that are results with confidence intervals. */
+import { RANGE_ENDS, type Range } from '../../engines/compare/measure/extremes.js';
 import { hasRate, isEstimate } from '../../stats/confidence-interval.js';
 import { isMeasured } from '../../stats/histogram.js';
 import type { Fields } from '../../util/argument-checks.js';
@@ -15,7 +16,7 @@ export interface Result {
   readonly isRate: boolean;
 }
 
-const STATISTICS = ['low', 'high', 'median', 'p90', 'p95', 'p99', 'exact'];
+const STATISTICS = ['low', 'high', 'median', 'p90', 'p95', 'p99', 'exact', ...RANGE_ENDS];
 
 /** Replaces each estimate by its rate and each measure by its mean, and adds columns such as `time low` for their other fields. */
 export function flattenRow(row: Fields): Fields {
@@ -33,6 +34,17 @@ export function flattenRow(row: Fields): Fields {
   }
   return Object.fromEntries(cells);
 }
+
+/** Adds the two ends of its range after each measure that an adversary can change, because the mean alone would pass for the worst case. */
+export const addRangeColumns = (columns: readonly string[], rows: readonly Fields[]): string[] =>
+  columns.flatMap((column) => {
+    const isRanged = rows.some(({ [column]: cell }) => {
+      const { lowest, highest } = (isMeasured(cell) ? cell : {}) as Partial<Range>;
+      return lowest !== highest;
+    });
+    const ends = isRanged ? RANGE_ENDS.map((end) => `${column} ${end}`) : [];
+    return [column, ...ends.filter((name) => !columns.includes(name))];
+  });
 
 /**
  * Recognizes results by the names that figures and sweep files give their columns: `success` beside `success low` and

@@ -1,4 +1,5 @@
 /* Gives a table's columns their headings, units and rounding. */
+import { RANGE_ENDS } from '../../engines/compare/measure/extremes.js';
 import { describeColumn, formatTitle } from '../../figures/charts/axis-titles.js';
 import { capitalize, decapitalize, isShare } from '../../figures/core/format-text.js';
 import { type Fields, formatValue, invalidArgument, suggestFraction } from '../../util/argument-checks.js';
@@ -62,7 +63,10 @@ function formatColumn(
       !rows.some((row) => Number(row[name]) > 1));
   if (isPercentage) checkFractions(rows, name);
   // Without a decimal, an interval near 0 or 100 would mix precisions: 99 [95, 99.8].
-  const decimals = result && chooseDecimals(rows, result, results, intervals && result.isRate ? 1 : 0);
+  const least = intervals && result?.isRate ? 1 : 0;
+  // The end of a range is no estimate, so the mean's interval does not round it.
+  const isRangeEnd = RANGE_ENDS.some((end) => end === result?.statistics.get(name));
+  const decimals = result && !isRangeEnd ? chooseDecimals(rows, result, results, least) : undefined;
   const cells = rows.map((row, i) => {
     const format = (value: unknown): string =>
       typeof value === 'number' && Number.isFinite(value)

@@ -178,3 +178,35 @@ it('tolerance takes several values of a parameter, and gives a proof the verdict
   expect(code).toBe(0);
   expect(stdout).toMatch(/^extra +nodes.*With 4 nodes and 1 crash \(extra false\):/s);
 });
+
+it("tolerance, fuzz and explore obey a file's loyal and faulty, and a given --commander", async () => {
+  const file = join(folder, 'announcement.mjs');
+  writeFileSync(
+    file,
+    `import { inRounds, system } from 'quorumlab';
+    export default ({ nodes = 3, spared = 0 } = {}) => system({ nodes, loyal: [spared], inputs: [1, null, null], role: inRounds({
+      rounds: 1,
+      values: [0, 1],
+      send: (me, round, node) => node.input,
+      receive: (me, heard, round, node) => node.decide(heard[0] ?? 0),
+    }) });`,
+  );
+  const sizes = ['--nodes', '3', '--traitors', '1', '--max-steps', '3000', '--json'];
+  const search = async (...words: string[]) => JSON.parse((await called(words)).stdout);
+  expect(await search('tolerance', file, ...sizes, '--spared', '0,1', '--values', '0,1')).toMatchObject([
+    { verdict: 'holds', loyal: [0] },
+    { verdict: 'violated', loyal: [1], attack: { traitors: [0] } },
+  ]);
+  const attacks = ['--byzantine', '1', '--timing', 'synchronous', '--values', '0,1', '--max-steps', '3000'];
+  expect(await search('fuzz', file, ...attacks, '--json')).toMatchObject({
+    loyal: [0],
+    properties: [{ verdict: 'open' }],
+  });
+  expect((await called(['explore', file, '--crash', '1', '--property', 'termination'])).stdout).toContain(
+    'node 0 is never faulty',
+  );
+  expect(await search('tolerance', 'oral-messages', ...sizes, '--commander', 'loyal,traitor')).toMatchObject([
+    { verdict: 'violated', loyal: [0] },
+    { verdict: 'open', faulty: [0] },
+  ]);
+});

@@ -1,12 +1,13 @@
 /* Runs the search of `tolerance` on a setup without loss: the exact one where it gives a verdict, and otherwise the random one. */
 
 import { ArgumentError } from '../../../util/errors.js';
+import type { RoundAttack } from '../../attacks/rounds/choose-faults.js';
 import { type ExactResult, searchRounds, toWork } from '../../attacks/rounds/exact-search.js';
-import { isInRounds } from '../../attacks/rounds/round-model.js';
+import { isInRounds, type RoundProblem } from '../../attacks/rounds/round-model.js';
 import { DEFAULT_STEPS_PER_SIZE } from '../../attacks/tolerance-rows.js';
 import { type Finding, findInputCaveat, getMinimumRuns } from '../../fuzz/diagnostics/caveats.js';
 import type { Problem } from '../../fuzz/options.js';
-import { Pacer } from '../../fuzz/pacer.js';
+import { type Paced, Pacer } from '../../fuzz/pacer.js';
 import { FuzzSearch } from '../../fuzz/search.js';
 import { listInputValues } from '../../fuzz/timed/inputs.js';
 import { getTieTopic } from '../../fuzz/timed/timed-runner.js';
@@ -72,19 +73,32 @@ export function* runExactSearch(
   traitors: number,
   work = toWork(setup.settings.limits.steps ?? DEFAULT_STEPS_PER_SIZE),
 ): Work<ExactResult> {
+  const result = yield* runRoundSearch(setup, traitors, (posed) => searchRounds(posed, work));
+  return result ?? { status: 'unknown', reason: 'the searches refuse this system' };
+}
+
+/** Returns undefined for a system that the trials take, but the searches refuse, such as one with a delay of 0. */
+export function* runRoundSearch<Result>(
+  setup: Setup,
+  traitors: number,
+  start: (posed: RoundProblem) => Paced<Result>,
+): Work<Result | undefined> {
   let problem: Problem;
   try {
     problem = createProblem(setup, traitors);
   } catch (error) {
-    // The trials take systems that the searches refuse, such as one with a delay of 0.
-    if (error instanceof ArgumentError) return { status: 'unknown', reason: error.message };
+    if (error instanceof ArgumentError) return undefined;
     throw error;
   }
-  const search = searchRounds({ problem, faults: setup }, work);
+  const search = start({ problem, faults: setup });
   let step = search.next();
   for (; !step.done; step = search.next()) yield TRIALS_PER_PAUSE;
   return step.value;
 }
+
+/** Restates an attack of the exact search, which must lose no message. */
+export const toScenario = ({ conduct }: Setup, { cast, lies, stops }: RoundAttack): Scenario =>
+  conduct === 'crashes' ? { kind: 'crash', cast, stops } : omitEmptyScript({ kind: 'script', cast, lies });
 
 export const withProperties = (setup: Setup, properties: readonly Property[]): Setup => ({
   ...setup,
@@ -105,13 +119,13 @@ function* searchExactly(setup: Setup, traitors: number): Work<LosslessResult | n
   const invariants = setup.criterion.properties.filter(({ kind }) => kind === 'always');
   const needsMore = first.attack.property.kind !== 'always' && invariants.length > 0;
   const second = needsMore ? yield* runExactSearch(withProperties(setup, invariants), traitors) : first;
-  const { cast, lies, stops, property } = second.status === 'broken' ? second.attack : first.attack;
-  const attack: Scenario =
-    setup.conduct === 'crashes'
-      ? { kind: 'crash', cast, stops }
-      : omitEmptyScript({ kind: 'script', cast, lies });
+  const found = second.status === 'broken' ? second.attack : first.attack;
   const proves = second.status === 'proved' && findIgnoredInputs(setup) === null ? 'invariants' : 'none';
-  return { ...NOTHING_FOUND, violates: property.name, exact: { attack, proves } };
+  return {
+    ...NOTHING_FOUND,
+    violates: found.property.name,
+    exact: { attack: toScenario(setup, found), proves },
+  };
 }
 
 /** The exact search sees only the inputs that it is given. If `compare` has kept them unasked, others must make a difference. */

@@ -1,4 +1,5 @@
 import type { Local } from '../../../model/step/local-step.js';
+import { isReserved } from '../../state-space/fault-rules.js';
 import {
   CRASH,
   isMessage,
@@ -193,7 +194,10 @@ export class TransitionTables {
     this.layOutMoves(
       'crashes',
       [
-        ...rules.crashing.map((node) => [node, CRASH, crashes, behaviour.timers[node] ?? []] as const),
+        ...rules.crashing.map(
+          (node) =>
+            [node, CRASH, isReserved(rules, node) ? always : crashes, behaviour.timers[node] ?? []] as const,
+        ),
         ...rules.crashing.map((node) => [node, RECOVER, recoveries, []] as const),
       ].filter(([, event]) => (event === CRASH ? rules.crash : rules.recover) > 0),
     );

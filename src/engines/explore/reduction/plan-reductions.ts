@@ -61,7 +61,7 @@ export interface ReductionPlan {
 
 /** Selects every reduction that `explore` supports for this search, for `reduce: true`. */
 export function chooseReductions(
-  { crash, crashing, byzantine }: FaultRules,
+  { crash, crashing, reserved, byzantine }: FaultRules,
   system: System,
   properties: readonly Property[],
   constraint: Constraint | undefined,
@@ -71,7 +71,10 @@ export function chooseReductions(
   if (isResumed) return { dropDead: true };
   const hasSameFaults = (group: readonly number[]): boolean =>
     !group.some((node) => byzantine.has(node)) &&
-    (crash === 0 || new Set(group.map((node) => crashing.includes(node))).size === 1);
+    (crash === 0 ||
+      [crashing, reserved?.nodes ?? []].every(
+        (some) => new Set(group.map((node) => some.includes(node))).size === 1,
+      ));
   return {
     dropDead: true,
     partialOrder: constraint === undefined || constraint.copies === Number.POSITIVE_INFINITY,

@@ -1,4 +1,4 @@
-import type { FaultRules } from '../../state-space/fault-rules.js';
+import { countSharedCrashes, type FaultRules, isReserved } from '../../state-space/fault-rules.js';
 import {
   type Behaviour,
   CRASH,
@@ -56,7 +56,7 @@ export class SparseSuccessors {
   constructor(behaviour: Behaviour, rules: FaultRules) {
     this.behaviour = behaviour;
     this.rules = rules;
-    const budgets = [rules.lose, rules.duplicate, rules.crash, rules.recover];
+    const budgets = [rules.lose, rules.duplicate, countSharedCrashes(rules), rules.recover];
     this.budgets = budgets.some(isLimited) ? budgets.map((budget) => (isLimited(budget) ? budget : 0)) : [];
     this.losesAny = rules.lose === Number.POSITIVE_INFINITY;
     this.crashEdits = behaviour.locals.map(() => []);
@@ -129,7 +129,8 @@ export class SparseSuccessors {
     }
     if (!hasBudgets) return;
     for (const node of this.rules.crashing) {
-      if (budgets[CRASHES]) this.visitOutcomes(state, node, CRASH, -1, MOVE.crash + KINDS * node, visitor);
+      if (budgets[CRASHES] || isReserved(this.rules, node))
+        this.visitOutcomes(state, node, CRASH, -1, MOVE.crash + KINDS * node, visitor);
       if (budgets[RECOVERIES])
         this.visitOutcomes(state, node, RECOVER, -1, MOVE.recover + KINDS * node, visitor);
     }
@@ -167,7 +168,7 @@ export class SparseSuccessors {
     for (let choice = 0; outcome !== null; outcome = outcome.other) {
       next.derive(state, at, -1, outcome.edits);
       next.locals[node] = outcome.local;
-      if (event === CRASH) spend(next, CRASHES);
+      if (event === CRASH && !isReserved(this.rules, node)) spend(next, CRASHES);
       else if (event === RECOVER) spend(next, RECOVERIES);
       visitor(next, code, choice++);
     }

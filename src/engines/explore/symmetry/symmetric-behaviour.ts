@@ -2,7 +2,7 @@ import type { Local } from '../../../model/step/local-step.js';
 import type { System } from '../../../model/system.js';
 import { canonicalJson } from '../../../model/values/value.js';
 import { ArgumentError } from '../../../util/errors.js';
-import type { FaultRules } from '../../state-space/fault-rules.js';
+import { type FaultRules, isReserved } from '../../state-space/fault-rules.js';
 import type { Activity } from '../../state-space/handler-activity.js';
 import {
   Behaviour,
@@ -62,6 +62,7 @@ export function createSymmetricBehaviour(
     if (crash > 0 && crashing.includes(a) !== crashing.includes(b)) {
       reject(`only node ${crashing.includes(a) ? a : b} may crash`);
     }
+    if (isReserved(rules, a) !== isReserved(rules, b)) reject("only one of them is in the system's `faulty`");
   }
   // A Byzantine node may send the same messages to all nodes.
   behaviour.pairMessages(listByzantineMessages(behaviour, rules), ({ node, event }, swap) => ({
