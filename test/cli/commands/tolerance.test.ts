@@ -48,10 +48,11 @@ it('fuzz accepts the number of Byzantine nodes and the timing model as flags', a
 it.each([
   ['fuzz', '--byzantine'],
   ['tolerance', '--traitors'],
-])('%s says that it searched with --no-malformed', async (command, traitors) => {
+])('%s sends malformed messages only with --malformed', async (command, traitors) => {
   const args = [command, FILE, '--nodes', '4', traitors, '1', '--max-steps', '500'];
   expect((await called([...args, '--no-malformed'])).stdout).toContain('no malformed messages');
-  expect((await called(args)).stdout).not.toContain('malformed');
+  expect((await called(args)).stdout).toContain('no malformed messages');
+  expect((await called([...args, '--malformed'])).stdout).not.toContain('no malformed messages');
 });
 
 it('fuzz passes --values to a protocol file that has its own parameter named `values`', async () => {

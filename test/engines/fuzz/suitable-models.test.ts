@@ -321,7 +321,7 @@ describe('finding no attack comes with a caveat', () => {
     [
       'handler failed',
       withRole(trusting),
-      { properties: [consistency] },
+      { properties: [consistency], malformed: true },
       /'on Vote' fails on a traitor's message/,
     ],
     ['few runs', king, { limits: { steps: 2_000 } }, /fewer than 100 runs.*Raise `limits.steps`/],

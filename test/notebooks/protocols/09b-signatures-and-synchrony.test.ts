@@ -108,6 +108,7 @@ test('malformed messages neither break Dolev-Strong nor make a handler fail', ()
   const { stopped, warning } = fuzz(signedBroadcast(4, 2, allRules), {
     ...adversary,
     faults: { byzantine: 1 },
+    malformed: true,
     failFast: true,
     limits: { steps: 20_000 },
   });

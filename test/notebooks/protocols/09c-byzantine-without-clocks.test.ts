@@ -11,6 +11,10 @@ const cells = await evaluateCells('09c', [
   'echoOnly',
   'secondAttempt',
   'favourA',
+  'attackFour',
+  'checking',
+  'trusting',
+  'inflated',
 ]);
 
 const listDecisions = ({ end }: Run) =>
@@ -19,6 +23,18 @@ const isPartial = (played: Run) => new Set(listDecisions(played)).size > 1;
 
 test('with majorities of three nodes, a traitor makes two nodes deliver different bits', () => {
   expect(listDecisions(cells.split)).toEqual([1, 0]);
+});
+
+test('only a malformed message breaks the node that adds up its echoes, and only without its check', () => {
+  const { attackFour, checking, trusting } = cells;
+  const [wellTyped, unchecked, checked] = [
+    ...attackFour(trusting),
+    ...attackFour(trusting, true),
+    ...attackFour(checking, true),
+  ];
+  expect([wellTyped.verdict, unchecked.verdict, checked.verdict]).toEqual(['open', 'violated', 'open']);
+  expect(unchecked.attack.malformedLie).toMatch(/`bit` is/);
+  expect(listDecisions(cells.inflated)).toEqual([0, 0, 1]);
 });
 
 test('in the runs of the lower bound, A and B each see the same events as in a run with a silent traitor', () => {

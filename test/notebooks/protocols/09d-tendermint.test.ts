@@ -43,6 +43,7 @@ const search = (rules: unknown, properties: object[], steps: number, seed: numbe
     properties: properties as never,
     faults: { byzantine: 1 },
     timing: 'partial',
+    malformed: true,
     limits: { steps },
     failFast: true,
     seed,

@@ -39,6 +39,7 @@ test.each<[string, AnyRole, (number | null)[], Property[]]>([
     faults: { byzantine: 1 },
     timing: 'synchronous',
     values: [0, 1],
+    malformed: true,
     failFast: true,
     limits: { steps: 20_000 },
   });

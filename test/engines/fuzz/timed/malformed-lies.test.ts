@@ -22,6 +22,7 @@ const attack = (attacked: System, property: Property, steps: number, options: Fu
     properties: [property],
     faults: { byzantine: 1 },
     timing: 'synchronous',
+    malformed: true,
     limits: { steps },
     ...options,
   });

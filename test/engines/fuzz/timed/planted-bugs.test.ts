@@ -63,7 +63,7 @@ describe.each(NAMES)('fuzz on %s', (name) => {
     const rows = tolerance(
       build,
       { nodes: [least - 1, least], traitors: [1] },
-      { properties, timing, limits: { steps: STEPS } },
+      { properties, timing, malformed: true, limits: { steps: STEPS } },
     );
     expect(rows.map(({ verdict }) => verdict)).toEqual(least > 3 ? ['violated', 'open'] : ['open']);
     for (const { warning = '' } of rows)

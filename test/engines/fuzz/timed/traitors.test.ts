@@ -92,7 +92,10 @@ test('fuzz throws if a handler signs with the key of another node', () => {
 });
 
 test("a handler that throws on a traitor's message is reported, with the message", () => {
-  const { stopped, warning } = attack(createGeneral(({ order }, from) => order.value >= 0 && from === 0));
+  const { stopped, warning } = attack(
+    createGeneral(({ order }, from) => order.value >= 0 && from === 0),
+    { malformed: true },
+  );
   expect(stopped).toBe('steps');
   expect(warning).toMatch(/'on Order' fails on a traitor's message \{.*"type":"Order"\}.*TypeError/);
 });

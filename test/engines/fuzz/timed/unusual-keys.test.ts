@@ -38,6 +38,7 @@ describe.each(['', 'type', 'length', 'constructor', 'toString', '__proto__', '[]
         faults: { byzantine: 1 },
         timing: 'synchronous',
         values,
+        malformed: true,
         limits: { steps: 4_000 },
       });
 
