@@ -25,7 +25,7 @@ test('with majorities of three nodes, a traitor makes two nodes deliver differen
   expect(listDecisions(cells.split)).toEqual([1, 0]);
 });
 
-test('only a malformed message breaks the node that adds up its echoes, and only without its check', () => {
+test('only a malformed message breaks the node that adds up its echoes, and only with the weak check', () => {
   const { attackFour, checking, trusting } = cells;
   const [wellTyped, unchecked, checked] = [
     ...attackFour(trusting),

@@ -152,6 +152,7 @@ describe('tolerance', () => {
     const named = /rests on a malformed message: a traitor's (Vote|Order) in which `bit` is /;
     expect(rows[0]?.attack?.cause).toMatch(named);
     expect(attackIn(rows).story).toMatch(named);
+    expect(toleranceMap(rows).rows[0]?.note).toMatch(named);
     expect(toleranceMap(rows).caption).toMatch(/rests on a malformed message: a traitor's (Vote|Order)/);
   });
 
