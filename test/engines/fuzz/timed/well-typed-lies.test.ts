@@ -82,7 +82,7 @@ function listHeard<Heard extends object>(write: (input: number) => Heard, option
     }
     return true;
   });
-  fuzz(system({ nodes: 3, role }), {
+  fuzz(system({ nodes: 3, role, ...(options.values === undefined && { inputs: [0, 1, 1] }) }), {
     properties: [watch],
     ...ONE_TRAITOR,
     limits: { steps: 4_000 },
@@ -212,7 +212,7 @@ describe("an assignment's check keeps the lies of earlier releases", () => {
   test('so `verify` sends no empty certificate, although that is well-typed', () => {
     const { flawed, property } = (listMissingChecks() as Record<string, { flawed: System; property: Property }>)['a certificate may be empty']!;
     const options = { properties: [property], ...ONE_TRAITOR, timing: 'synchronous', limits } as const;
-    expect(fuzz(flawed, options).stopped).toBe('violated');
+    expect(fuzz(flawed, options).properties[0]?.verdict).toBe('violated');
     expect(verify(flawed, { ...options, engine: fuzz }).verdict).toBe('right');
   });
 });
