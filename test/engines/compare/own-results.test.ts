@@ -1,7 +1,6 @@
 /** The results of `compare` explain a system's own outcomes, measures and size. */
 // @module-tag long
 import {
-  type AnyState,
   compare,
   curve,
   inRounds,
@@ -16,6 +15,7 @@ import {
   tolerance,
 } from 'quorumlab';
 import { expect, onTestFinished, test, vi } from 'vitest';
+import type { AnyState } from '../../../src/model/system.js';
 
 function listenForWarnings(onWarning = (_text: string): void => {}): string[] {
   const warnings: string[] = [];
