@@ -94,10 +94,10 @@ function listHeard<Heard extends object>(write: (input: number) => Heard, option
 describe('a lie', () => {
   test.each(Object.entries(ENCODINGS))('holds a possible input if that is sent as %s', (_, encoding) => {
     const { values, write, read } = encoding as {
- values: unknown[];
- write: (input: unknown) => Fields;
- read: (message: Fields) => unknown;
-};
+      values: unknown[];
+      write: (input: unknown) => Fields;
+      read: (message: Fields) => unknown;
+    };
     const isPossible = (message: Fields) => {
       try {
         return values.some((value: unknown) => JSON.stringify(value) === JSON.stringify(read(message)));
@@ -210,7 +210,9 @@ describe("an assignment's check keeps the lies of earlier releases", () => {
   });
 
   test('so `verify` sends no empty certificate, although that is well-typed', () => {
-    const { flawed, property } = (listMissingChecks() as Record<string, { flawed: System; property: Property }>)['a certificate may be empty']!;
+    const { flawed, property } = (
+      listMissingChecks() as Record<string, { flawed: System; property: Property }>
+    )['a certificate may be empty']!;
     const options = { properties: [property], ...ONE_TRAITOR, timing: 'synchronous', limits } as const;
     expect(fuzz(flawed, options).properties[0]?.verdict).toBe('violated');
     expect(verify(flawed, { ...options, engine: fuzz }).verdict).toBe('right');
