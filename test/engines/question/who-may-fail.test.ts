@@ -118,6 +118,22 @@ describe('three generals survive a traitorous commander, but not a traitorous li
     }
   });
 
+  test('a commander that is always the traitor casts no doubt on the result', () => {
+    const readWarnings = captureWarnings();
+    const agree = always('lieutenants agree', ({ nodes: [, a, b] }) => [a!.decided, b!.decided].includes(undefined) || a!.decided === b!.decided);
+    const grid = { nodes: 3, traitors: 1, commander: 'traitor' };
+    const [proved] = tolerance(() => generals(inLockstep), grid, { ...BROADCAST, properties: [agree] });
+    expect(proved?.verdict).toBe('holds');
+    const announcer = machine<object, { type: 'Order'; bit: number }, number>({
+      state: () => ({}),
+      start: (_, node) => node.broadcast({ type: 'Order', bit: node.input }),
+    });
+    const twoRoles = system({ ...generals(withTimers), role: (id) => (id === 0 ? announcer : withTimers) });
+    const [searched] = tolerance(() => twoRoles, grid, { ...SHORT, ...BROADCAST, properties: [agree] });
+    expect(searched).toMatchObject({ verdict: 'open', coverage: { neverRan: [] } });
+    expect(readWarnings()).toBe('');
+  });
+
   test("the default and 'worst' spare nobody", () => {
     // Without relays, only the commander can do harm.
     const grid = { nodes: 4, depth: 0, traitors: 1 };

@@ -21,12 +21,13 @@ import { addForRelease, chooseByTier } from '../../support/release-tier.js';
 import { evaluateCells } from '../evaluate-cells.js';
 import { alwaysAgree, listLoyalDecisions } from './always-agree.js';
 
-const { om, commander, lieutenant, runPlot, adversary } = await evaluateCells('09b', [
+const { om, commander, lieutenant, runPlot, adversary, positions } = await evaluateCells('09b', [
   'om',
   'commander',
   'lieutenant',
   'runPlot',
   'adversary',
+  'positions',
 ]);
 
 const findViolated = (attacked: Parameters<typeof fuzz>[0], byzantine: number, seed = 1): string[] =>
@@ -241,4 +242,16 @@ describe('the assignment on depth and loss', async () => {
       expect(high![1]!.low).toBeLessThan(high![0]!.high);
     },
   );
+});
+
+test('OM(1) is broken with a loyal commander exactly if n ≤ 2k + 1, and with a traitorous one exactly if k > 1', () => {
+  const bounds = {
+    'loyal commander': (nodes: number, traitors: number) => nodes <= 2 * traitors + 1,
+    'traitorous commander': (_: number, traitors: number) => traitors > 1,
+  };
+  for (const [name, isBroken] of Object.entries(bounds)) {
+    expect(positions[name]).toHaveLength(7);
+    for (const { nodes, traitors, verdict } of positions[name])
+      expect(verdict, `${name}, ${nodes}, ${traitors}`).toBe(isBroken(nodes, traitors) ? 'violated' : 'open');
+  }
 });
