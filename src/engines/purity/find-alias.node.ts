@@ -15,6 +15,7 @@ import type { ReadHidden } from '../batches/serializer/captured-variables.node.j
 import {
   analyseSource,
   type CapturedFunctions,
+  LIBRARY_BUILDERS,
   listEntries,
   MAX_FUNCTIONS,
   readMember,
@@ -44,12 +45,13 @@ export class AliasSearch {
   private readonly listCaptured: (owner: object) => CapturedFunctions;
   private readonly readHidden: ReadHidden;
   /** The watch itself keeps the originals, and a handler reaches it by running an engine. */
-  private readonly seen = new Set<object>([wrapSources, restoreSources, watchSources]);
+  private readonly seen = new Set<object>([wrapSources, restoreSources, watchSources, ...LIBRARY_BUILDERS]);
   private readonly waiting: { readonly value: object; readonly name: string }[] = [];
   private functions = 0;
   /** The objects found so far, each with the number of `members` that have been read from it. */
   private readonly objects = new Map<object, number>();
-  private readonly members = new Set<string>();
+  /** `system`, which the search skips, calls the `role` of its options. */
+  private readonly members = new Set(['role']);
   private readonly events = new Set<string>();
   private readonly bareCalls = new Set<unknown>();
   private readonly aliases: Alias[] = [];

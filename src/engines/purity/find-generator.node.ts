@@ -4,6 +4,7 @@ import { withScopes } from '../batches/serializer/captured-variables.node.js';
 import {
   analyseSource,
   type CapturedFunctions,
+  LIBRARY_BUILDERS,
   listCapturedFunctions,
   MAX_FUNCTIONS,
   readMember,
@@ -21,7 +22,7 @@ export interface FoundGenerator {
 }
 
 /** Helpers that lead to no assignment to an outer variable, and to no variable of a cell, which a later cell could redefine. */
-const harmless = new WeakSet<object>();
+const harmless = new WeakSet<object>(LIBRARY_BUILDERS);
 
 let reads = 0;
 

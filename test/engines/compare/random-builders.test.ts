@@ -211,6 +211,12 @@ describe('a source that cannot be seeded is refused', () => {
       tolerance(coins(source), { nodes: [2], traitors: [0] }, { properties: [consistency] }),
     ).toThrow(advice);
   });
+
+  test('an alias that only system() calls, through options from outside the function', () => {
+    const { roles, inputs } = fairCoins({ nodes: 2 });
+    const options = { nodes: 2, inputs, role: () => roles[Math.floor(2 * random())]! };
+    expect(() => compare(() => system(options), { loss: 0 }, QUICK)).toThrow('Write Math.random() in full');
+  });
 });
 
 test('one draw that is made before the function, or from a fixed seed within it, is left alone', () => {
