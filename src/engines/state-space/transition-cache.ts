@@ -161,6 +161,11 @@ export class TransitionCache {
     return variant.first[node];
   }
 
+  /** Returns a node's local state with another `state`, which must be frozen and have sorted keys. */
+  replaceState(local: CachedLocal, node: number, state: Value): CachedLocal {
+    return this.store(local.variant, node, { ...toLocal(local), state });
+  }
+
   /** Addresses a message, which must be frozen and have sorted keys. */
   addressMessage(from: number, to: number, message: Value): AddressedEvent {
     return this.isEnabled

@@ -2,7 +2,17 @@
 // @module-tag long
 import seedrandom from 'seedrandom';
 import { expect, test } from 'vitest';
-import { compare, explain, inRounds, phaseKing, range, system, termination } from '../../../src/index.js';
+import {
+  compare,
+  consistency,
+  explain,
+  inRounds,
+  machine,
+  phaseKing,
+  range,
+  system,
+  termination,
+} from '../../../src/index.js';
 import { addForRelease } from '../../support/release-tier.js';
 import { findWorstFloodingCrash } from './exact-worst-cases.js';
 import { captureWarnings } from './protocols.js';
@@ -120,6 +130,32 @@ test.each(
       expect(success.rate).toBeLessThan(runPlainLoop(rules, attacks[i]!) + 0.06);
   },
 );
+
+test('a curve with loss has the attack that needs a repeated vote, which no loyal node sends', () => {
+  captureWarnings();
+  // The nodes decide 1 only if they count more votes than there are nodes.
+  const role = machine<{ votes: number }, { type: 'Vote' }, number>({
+    state: () => ({ votes: 0 }),
+    start(_, node) {
+      node.toEveryone({ type: 'Vote' });
+      node.setTimer('count', 2);
+    },
+    on: {
+      Vote(me) {
+        me.votes++;
+      },
+    },
+    timer: { count: (me, node) => node.decide(Number(me.votes > node.nodes)) },
+  });
+  const rows = compare(
+    system({ nodes: 4, role }),
+    { traitors: 1, loss: [0, 0.05] },
+    { properties: [consistency], values: [0], trials: 200 },
+  );
+  expect(rows[0]!.success.rate).toBe(0);
+  // Even with only two copies, the attack works whenever its victim hears both other loyal nodes.
+  expect(rows[1]!.success.low).toBeLessThan(1 - 0.95 ** 2);
+});
 
 test.each([[range(0, 0.9, 0.1)], [[0.6]]])(
   'the worst crash at a loss rate of 0.6 is found in the grid %j',

@@ -10,6 +10,7 @@ import { WholeRuns } from '../../../src/engines/compare/search/scripts/whole-run
 import { setUp } from '../../../src/engines/compare/setup/set-up.js';
 import { Pacer } from '../../../src/engines/fuzz/pacer.js';
 import { Arena } from '../../../src/engines/fuzz/timed/arena.js';
+import { judgesOutcomes } from '../../../src/engines/state-space/properties.js';
 import { Random } from '../../../src/engines/state-space/random.js';
 import { type End, inRounds, machine, type System, system } from '../../../src/index.js';
 import { drain } from '../../../src/util/drain-generator.js';
@@ -61,6 +62,39 @@ const lateCounter = machine<
   },
 });
 
+type Ballots = { first: Record<number, number>; second: Record<number, number> };
+const countOnes = (votes: Record<number, number>) => Object.values(votes).filter((bit) => bit === 1).length;
+
+/** Votes twice. Only the node `historian` looks at the first votes again. */
+const buildTwoBallots = (historian?: number) =>
+  system({
+    nodes: 5,
+    inputs: [0, 1, 0, 1, 0],
+    role: machine<Ballots, { type: 'First' | 'Second'; bit: number }, number>({
+      state: () => ({ first: {}, second: {} }),
+      start(_, node) {
+        node.toEveryone({ type: 'First', bit: node.input });
+        node.setTimer('vote', 2);
+      },
+      on: {
+        First(me, { bit }, from) {
+          me.first[from] = bit;
+        },
+        Second(me, { bit }, from) {
+          me.second[from] = bit;
+        },
+      },
+      timer: {
+        vote(me, node) {
+          node.toEveryone({ type: 'Second', bit: Number(countOnes(me.first) > 2) });
+          node.setTimer('decide', 2);
+        },
+        decide: (me, node) =>
+          node.decide(Number(countOnes(node.id === historian ? me.first : me.second) > 2)),
+      },
+    }),
+  });
+
 /** The decisions do not settle it, and it reads the states through copies of the nodes. */
 const hasHeardMost = ({ nodes }: End) =>
   nodes
@@ -78,6 +112,8 @@ test.each<[string, System]>([
     system({ nodes: 5, role: lateCounter, inputs: [0, 1, 0, 1, 0], outcomes: { success: hasHeardMost } }),
   ],
   ['keep a log', wordyKing({ nodes: 5 })],
+  ['never read their first votes again', buildTwoBallots()],
+  ['ignore their first votes, except for one', buildTwoBallots(3)],
 ])('for nodes that %s, replayed trials end as whole runs do', (_, built) => {
   const meet = requireCases('kept', 'refused', 'success', 'failure');
   const [lossless, lossy] = [0, 0.2].map((loss) =>
@@ -93,7 +129,9 @@ test.each<[string, System]>([
   const { vocabulary } = writer;
   writer.mayLie = true;
   const planned = drain(recite(10));
-  const model = new Lockstep(cached.arena, vocabulary, Infinity, true, random);
+  const showsStates = !lossless.criterion.properties.every(judgesOutcomes);
+  const options = { until: Infinity, hasOddLies: true, showsStates };
+  const model = new Lockstep(cached.arena, vocabulary, options, random);
   const [replayed, fresh] = [new StoredRuns(model, 1), new StoredRuns(model, 1)];
   const { starts } = vocabulary;
   const whole = new WholeRuns({ getCache: () => cached, knownSteps: undefined, starts, steps: 1, share: 1 });
@@ -118,4 +156,21 @@ test.each<[string, System]>([
       meet('failure', expected.harmless < TRIALS);
     }
   }
+});
+
+test('states that differ only in votes that are never read again share their entries', () => {
+  const [forgetting, remembering] = [false, true].map((showsStates) => {
+    const built = buildTwoBallots();
+    const setup = setUp(built, resolveSettings({}), { hasTraitors: true, variesInputs: true });
+    const lossy = { ...setup, system: { ...built, network: { ...built.network, loss: 0.3 } } };
+    const random = new Random(SEED, 0);
+    const cached = new CachedTrials(new Arena(createProblem(setup, 1), new Pacer()));
+    const problem = { lossless: setup, traitors: 1, mayLie: true, attacks: [], warn() {} };
+    const { writer } = collectWords(problem, cached, random);
+    const options = { until: Infinity, hasOddLies: false, showsStates };
+    const model = new Lockstep(cached.arena, writer.vocabulary, options, random);
+    new StoredRuns(model, 1).load(writer.follow({ traitors: [4], inputs: [1, 1, 0, 1, 0] }), lossy, 500, 0);
+    return model.table.size;
+  });
+  expect(forgetting).toBeLessThan(remembering! / 2);
 });

@@ -5,13 +5,18 @@
  * A table leads from a node's state and the *key* of its inbox to its state in the next round. The key is the sum of one hash for each
  * message, so a lost or changed message is one subtraction. In an *anonymous* round, a test has found that a node counts its messages
  * and ignores who sent them. The hashes then leave the senders out, so that only the number of each vote matters.
+ *
+ * A list or dictionary in a state is *dead* in a round if another test has found that the node does not read it again, as with the
+ * votes of an earlier round. States that differ only in dead fields share their entries.
  */
 import { addTime } from '../../../../model/time.js';
+import { type Fields, isObject } from '../../../../model/values/copy-data.js';
 import type { Value } from '../../../../model/values/value.js';
 import { mix, PairTable } from '../../../../util/pair-table.js';
 import type { Arena, Cast } from '../../../fuzz/timed/arena.js';
 import { takesInput } from '../../../fuzz/timed/inputs.js';
 import { getMessage } from '../../../fuzz/timed/timed-run.js';
+import { isUserError } from '../../../shrink/goals.js';
 import type { Random } from '../../../state-space/random.js';
 import type { AddressedEvent, CachedLocal } from '../../../state-space/transition-cache.js';
 import type { Vocabulary, Word } from './vocabulary.js';
@@ -34,8 +39,27 @@ export interface NodeState {
   readonly outbox: readonly Timed[];
 }
 
+export interface LockstepOptions {
+  readonly until: number;
+  /** Whether to tell the traitors apart if the model `recallsSenders`. Only *odd lies*, which no loyal node says in their round, need it. */
+  readonly hasOddLies: boolean;
+  /** Whether a property may read the states, so that no field is dead. */
+  readonly showsStates: boolean;
+}
+
+/** One round of a node in a test. */
+interface Step {
+  readonly node: number;
+  readonly before: NodeState;
+  readonly inbox: readonly Timed[];
+  readonly after: NodeState;
+}
+
 /** Divided by the number of nodes, it is the number of tests. */
 const ANONYMITY_TESTS = 600;
+
+/** The tests of each node for dead fields. */
+const FIELD_TESTS = 4;
 
 /** A node that takes more steps in one round may never stop. */
 const MAX_STEPS = 10_000;
@@ -56,8 +80,12 @@ export class Lockstep {
   readonly decisions: number[] = [0];
   /** By round, its words if it is anonymous. */
   private readonly votes: (readonly Word[] | null)[];
-  /** Whether traitors keep their names in anonymous rounds. A state that lists its senders lets an odd lie replace an earlier vote. */
-  private namesTraitors = false;
+  /** Whether a state lists the senders of an anonymous round after its end, so that an odd lie may replace an earlier vote. */
+  recallsSenders = false;
+  /** Whether traitors keep their names in anonymous rounds, which multiplies the states. */
+  private readonly namesTraitors: boolean;
+  /** By round, the fields that are dead at its start. */
+  private readonly deadFields: Set<string>[];
   private readonly vocabulary: Vocabulary;
   private readonly until: number;
   private readonly numbers = new Map<unknown, number>();
@@ -68,11 +96,13 @@ export class Lockstep {
   private readonly stateNumbers = new PairTable();
   private readonly knownPosts = new Map([[0, this.posts[0] as Int32Array]]);
 
-  /**
-   * @param hasOddLies whether scripts will have words that no loyal node says in their round
-   * @throws OutOfStep here or in any method that takes steps
-   */
-  constructor(arena: Arena, vocabulary: Vocabulary, until: number, hasOddLies: boolean, random: Random) {
+  /** @throws OutOfStep here or in any method that takes steps */
+  constructor(
+    arena: Arena,
+    vocabulary: Vocabulary,
+    { until, hasOddLies, showsStates }: LockstepOptions,
+    random: Random,
+  ) {
     this.arena = arena;
     this.vocabulary = vocabulary;
     this.until = until;
@@ -80,9 +110,10 @@ export class Lockstep {
     const nodes = arena.nodes.length;
     const links = (nodes - (arena.model.down?.length ?? 0)) * (nodes - 1);
     this.votes = vocabulary.starts.map((_, round) => (nodes > 2 ? vocabulary.listVotes(round, links) : null));
+    this.deadFields = showsStates ? [] : this.findDeadFields(random);
     for (let test = 0; test * nodes < ANONYMITY_TESTS && this.votes.some(Boolean); test++)
       this.testAnonymity(random);
-    this.namesTraitors &&= hasOddLies;
+    this.namesTraitors = this.recallsSenders && hasOddLies;
   }
 
   /** Returns the part of a key that a traitor's word makes. */
@@ -112,7 +143,8 @@ export class Lockstep {
       .listVariants(cast)
       .map(
         (variant, node) =>
-          table.get(~node, variant) || table.add(~node, variant, this.intern(this.start(node, variant), 0)),
+          table.get(~node, variant) ||
+          table.add(~node, variant, this.intern(this.start(node, variant), node, 0)),
       );
   }
 
@@ -134,7 +166,7 @@ export class Lockstep {
       ? [...lies, ...this.sortVotes(heard, round, to, traitors)]
       : this.sortVotes([...lies, ...heard], round, to, []);
     const after = this.advance(this.states[state] as NodeState, inbox, round);
-    return this.table.add(state, key, this.intern(after, round + 1));
+    return this.table.add(state, key, this.intern(after, to, round + 1));
   }
 
   /** Returns the same number for the same thing. */
@@ -206,11 +238,28 @@ export class Lockstep {
     return hash;
   }
 
-  private intern(state: NodeState, round: number): number {
+  /** Returns the same number for local states that differ only in dead fields. */
+  private identifyLocal(local: CachedLocal, node: number, round: number): number {
+    const dead = this.deadFields[round];
+    return dead?.size ? this.clearFields(local, node, dead).id : local.id;
+  }
+
+  /** Returns the local state that has null in these fields. */
+  private clearFields(local: CachedLocal, node: number, fields: ReadonlySet<string>): CachedLocal {
+    if (local.state === null) return local;
+    const entries = Object.entries(local.state).map(([field, value]) => [
+      field,
+      fields.has(field) ? null : value,
+    ]);
+    return this.arena.cache.replaceState(local, node, Object.freeze(Object.fromEntries(entries)));
+  }
+
+  private intern(state: NodeState, node: number, round: number): number {
     const { local, timers, outbox } = state;
     const sent = outbox.length === 0 ? 0 : this.hashEvents(outbox, round);
     const key = this.hashEvents(timers, mix(sent, round));
-    const known = this.stateNumbers.get(local.id, key);
+    const id = this.identifyLocal(local, node, round);
+    const known = this.stateNumbers.get(id, key);
     if (known > 0) return known;
     let post = this.knownPosts.get(sent);
     if (post === undefined) {
@@ -230,7 +279,79 @@ export class Lockstep {
     this.decisions.push(
       local.decisions.length === 0 ? 0 : mix(this.identify(JSON.stringify(local.decisions)), 3),
     );
-    return this.stateNumbers.add(local.id, key, this.states.push(state) - 1);
+    return this.stateNumbers.add(id, key, this.states.push(state) - 1);
+  }
+
+  /** Starts a node with a random input. */
+  private startTest(node: number, random: Random): { others: number[]; first: NodeState } {
+    const { nodes, values, problem } = this.arena;
+    const hasInput = values.length > 0 && takesInput(problem.system, node);
+    const first = this.start(node, hasInput ? this.arena.findVariant(node, random.pick(values)) : 0);
+    return { others: nodes.filter((one) => one !== node), first };
+  }
+
+  /** Draws a word for each of the senders. Often most of them agree, as they do in a run. */
+  private drawWords(round: number, senders: readonly number[], to: number, random: Random): Word[] {
+    const { vocabulary } = this;
+    const draw = (from: number): Word =>
+      random.pick([vocabulary.silence, ...vocabulary.listWords(round, from, to)]);
+    const [usual, share] = [draw(senders[0] as number), random.fraction() ** 2];
+    return senders.map((from) => (random.chance(share) ? usual : draw(from)));
+  }
+
+  /** A state may list the senders, so this has only its plain fields, beside what the node has done. */
+  private describe({ local, outbox, timers }: NodeState): string {
+    return JSON.stringify([
+      local.decisions,
+      this.hashEvents([...outbox, ...timers], 0),
+      Object.values(local.state ?? {}).filter((one) => typeof one !== 'object'),
+    ]);
+  }
+
+  /**
+   * Gives nodes random inboxes, and repeats each round with null in place of the fields that may be dead, one at a time. Nearly any use
+   * of a collection then throws, even where its content would make no difference.
+   */
+  private findDeadFields(random: Random): Set<string>[] {
+    const { nodes } = this.arena;
+    const walks = Array.from({ length: FIELD_TESTS * nodes.length }, (_, test) => {
+      const node = test % nodes.length;
+      const { others, first } = this.startTest(node, random);
+      let state = first;
+      return this.vocabulary.starts.map((_, round) => {
+        const words = this.drawWords(round, others, node, random);
+        const inbox = others.flatMap((from, i) => this.tell(words[i] as Word, from, node));
+        const before = state;
+        state = this.advance(before, inbox, round);
+        return { node, before, inbox, after: state };
+      });
+    });
+    const locals = walks.flat().map(({ before }) => before.local);
+    const states = locals.filter(({ state }) => state !== null).map(({ state }) => state as Fields);
+    const collections = Object.keys(states[0] ?? {}).filter((field) =>
+      states.every((state) => isObject(state[field])),
+    );
+    const dead: Set<string>[] = [];
+    dead[this.rounds] = new Set(collections);
+    // A field is dead if the next round overwrites it, or leaves it unread and it is dead there. So the last round comes first.
+    for (let round = this.rounds - 1; round >= 0; round--) {
+      const later = dead[round + 1] as Set<string>;
+      const ignores = (field: string, { node, before, inbox, after }: Step): boolean => {
+        const identify = (state: NodeState): string =>
+          `${this.clearFields(state.local, node, later).id} ${this.describe(state)}`;
+        try {
+          const local = this.clearFields(before.local, node, new Set([field]));
+          return identify(this.advance({ ...before, local }, inbox, round)) === identify(after);
+        } catch (error) {
+          if (isUserError(error)) return false;
+          throw error;
+        }
+      };
+      dead[round] = new Set(
+        collections.filter((field) => walks.every((walk) => ignores(field, walk[round] as Step))),
+      );
+    }
+    return dead;
   }
 
   /**
@@ -238,25 +359,13 @@ export class Lockstep {
    * node's. They must behave like the node from then on, and reach its state within two rounds.
    */
   private testAnonymity(random: Random): void {
-    const { nodes, values, problem } = this.arena;
-    const { silence, starts, delay } = this.vocabulary;
-    const node = random.pick(nodes);
-    const others = nodes.filter((one) => one !== node);
-    const hasInput = values.length > 0 && takesInput(problem.system, node);
-    let state = this.start(node, hasInput ? this.arena.findVariant(node, random.pick(values)) : 0);
+    const { starts, delay } = this.vocabulary;
+    const node = random.pick(this.arena.nodes);
+    const { others, first } = this.startTest(node, random);
+    let state = first;
     let twins: { round: number; state: NodeState }[] = [];
-    // A state may list the senders, but its plain fields must not depend on them.
-    const describe = ({ local, outbox, timers }: NodeState): string =>
-      JSON.stringify([
-        local.decisions,
-        this.hashEvents([...outbox, ...timers], 0),
-        Object.values(local.state ?? {}).filter((one) => typeof one !== 'object'),
-      ]);
     for (const [round, since] of starts.entries()) {
-      const draw = (from: number): Word =>
-        random.pick([silence, ...this.vocabulary.listWords(round, from, node)]);
-      const [usual, share] = [draw(others[0] as number), random.fraction() ** 2];
-      const words = others.map((from) => (random.chance(share) ? usual : draw(from)));
+      const words = this.drawWords(round, others, node, random);
       const hear = (shift: number): Timed[] =>
         others.flatMap((from, i) => this.tell(words[(i + shift) % words.length] as Word, from, node));
       const shift = 1 + random.below(others.length - 1);
@@ -265,12 +374,15 @@ export class Lockstep {
       for (const inbox of this.votes[round] ? [hear(shift), late] : [])
         twins.push({ round, state: this.advance(state, inbox, round) });
       state = this.advance(state, hear(0), round);
+      const isApart = ({ local }: NodeState): boolean =>
+        this.identifyLocal(local, node, round + 1) !== this.identifyLocal(state.local, node, round + 1);
       for (const twin of twins) {
-        const hasStayedApart = twin.round < round - 1 && twin.state.local !== state.local;
-        if (hasStayedApart || describe(twin.state) !== describe(state)) this.votes[twin.round] = null;
+        const hasStayedApart = twin.round < round - 1 && isApart(twin.state);
+        if (hasStayedApart || this.describe(twin.state) !== this.describe(state))
+          this.votes[twin.round] = null;
       }
-      twins = twins.filter((twin) => this.votes[twin.round] && twin.state.local !== state.local);
-      this.namesTraitors ||= twins.length > 0;
+      twins = twins.filter((twin) => this.votes[twin.round] && isApart(twin.state));
+      this.recallsSenders ||= twins.length > 0;
     }
   }
 }
