@@ -3,6 +3,7 @@ import * as library from 'quorumlab';
 import { buildKing } from '../own/attacks.ts';
 import { defineKing } from '../own/king-in-rounds.ts';
 import { buildThreeRoundKing } from '../own/three-round-king.ts';
+import { defineArrayKing, defineCountingKing, defineGradedKing } from './student-machines.ts';
 
 const { bracha, inRounds, oralMessages, phaseKing, raft, signedMessages, system, uniform } = library;
 
@@ -59,6 +60,20 @@ export const CALLS: { readonly [name: string]: Call } = {
   'king in rounds (9, 2)': { protocol: buildKingInRounds, grid: { nodes: 9, traitors: 2 }, isKing: true },
   'king as a machine (7, 1)': { protocol: buildKing, grid: { nodes: 7, traitors: 1 }, isKing: true },
   'short king (9, 2)': { protocol: buildShortKing, grid: { nodes: 9, traitors: 2 } },
+  'short king (7, 1)': { protocol: buildShortKing, grid: { nodes: 7, traitors: 1 } },
+  'array king (8, 1)': { protocol: defineArrayKing(), grid: { nodes: 8, traitors: 1 } },
+  'low threshold (7, 1)': { protocol: defineArrayKing('low threshold'), grid: { nodes: 7, traitors: 1 } },
+  'any king (6, 1)': { protocol: defineArrayKing('any king'), grid: { nodes: 6, traitors: 1 } },
+  'counting king (7, 1)': { protocol: defineCountingKing(), grid: { nodes: 7, traitors: 1 } },
+  'repeated votes (8, 1)': {
+    protocol: defineCountingKing('repeated votes'),
+    grid: { nodes: 8, traitors: 1 },
+  },
+  'graded king (7, 2)': { protocol: defineGradedKing(), grid: { nodes: 7, traitors: 2 } },
+  'faulty graded king (5, 1)': {
+    protocol: defineGradedKing('low threshold'),
+    grid: { nodes: 5, traitors: 1 },
+  },
   'king with random delays (6, 1)': { protocol: buildKingWithRandomDelays, grid: { nodes: 6, traitors: 1 } },
   'three values (5, 1)': { protocol: buildThreeRoundKing, grid: { nodes: 5, traitors: 1 } },
   'raft, crashed': { protocol: raft, grid: { nodes: 5, crashed: [0, 1, 2] }, loss: [0, 0.1, 0.3] },
