@@ -3,7 +3,12 @@ import * as library from 'quorumlab';
 import { buildKing } from '../own/attacks.ts';
 import { defineKing } from '../own/king-in-rounds.ts';
 import { buildThreeRoundKing } from '../own/three-round-king.ts';
-import { defineArrayKing, defineCountingKing, defineGradedKing } from './student-machines.ts';
+import {
+  buildHistoryKing,
+  defineArrayKing,
+  defineCountingKing,
+  defineGradedKing,
+} from './student-machines.ts';
 
 const { bracha, inRounds, oralMessages, phaseKing, raft, signedMessages, system, uniform } = library;
 
@@ -69,6 +74,7 @@ export const CALLS: { readonly [name: string]: Call } = {
     protocol: defineCountingKing('repeated votes'),
     grid: { nodes: 8, traitors: 1 },
   },
+  'history king (8, 1)': { protocol: buildHistoryKing, grid: { nodes: 8, traitors: 1 } },
   'graded king (7, 2)': { protocol: defineGradedKing(), grid: { nodes: 7, traitors: 2 } },
   'faulty graded king (5, 1)': {
     protocol: defineGradedKing('low threshold'),

@@ -91,6 +91,48 @@ export const defineCountingKing =
   };
 
 type BySender = { [sender: string]: number };
+type Historian = { bit: number; phase: number; votes: BySender[]; isSure: boolean; order: number | null };
+
+/** The phase king, which keeps the votes of all phases. Faulty: its threshold has `>=` in place of `>`. */
+export function buildHistoryKing({ nodes, traitors }: ProtocolSize): System {
+  function vote(me: Historian, node: Node): void {
+    me.order = null;
+    node.toEveryone({ type: 'Vote', phase: me.phase, bit: me.bit });
+    node.setTimer('count', 2);
+  }
+  const role = machine<Historian, Message, number>({
+    state: ({ input }) => {
+      const votes = Array.from({ length: traitors + 1 }, () => ({}));
+      return { bit: input, phase: 0, votes, isSure: false, order: null };
+    },
+    start: vote,
+    on: {
+      Vote(me, { phase, bit }, from) {
+        const votes = me.votes[phase];
+        if (votes) votes[from] = bit;
+      },
+      King(me, { phase, bit }, from) {
+        if (phase === me.phase && from === phase) me.order = bit;
+      },
+    },
+    timer: {
+      count(me, node) {
+        const bits = Object.values(me.votes[me.phase]!);
+        me.bit = Number(count(bits, 1) > count(bits, 0));
+        me.isSure = count(bits, me.bit) >= nodes / 2 + traitors;
+        if (node.id === me.phase) node.toEveryone({ type: 'King', phase: me.phase, bit: me.bit });
+        node.setTimer('adopt', 2);
+      },
+      adopt(me, node) {
+        if (!me.isSure) me.bit = me.order ?? me.bit;
+        if (++me.phase > traitors) node.decide(me.bit);
+        else vote(me, node);
+      },
+    },
+  });
+  return system({ nodes, role, inputs: alternateBits(nodes) });
+}
+
 type Proposer = { bit: number; phase: number; votes: BySender; proposals: BySender; order: number | null };
 
 /** The king with three rounds in each phase, and dictionaries. It is sure after too few proposals, or has no mistake. */

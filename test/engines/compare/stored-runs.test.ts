@@ -62,7 +62,7 @@ const lateCounter = machine<
   },
 });
 
-type Ballots = { first: Record<number, number>; second: Record<number, number> };
+type Ballots = { votes: [Record<number, number>, Record<number, number>] };
 const countOnes = (votes: Record<number, number>) => Object.values(votes).filter((bit) => bit === 1).length;
 
 /** Votes twice. Only the node `historian` looks at the first votes again. */
@@ -71,26 +71,26 @@ const buildTwoBallots = (historian?: number) =>
     nodes: 5,
     inputs: [0, 1, 0, 1, 0],
     role: machine<Ballots, { type: 'First' | 'Second'; bit: number }, number>({
-      state: () => ({ first: {}, second: {} }),
+      state: () => ({ votes: [{}, {}] }),
       start(_, node) {
         node.toEveryone({ type: 'First', bit: node.input });
         node.setTimer('vote', 2);
       },
       on: {
         First(me, { bit }, from) {
-          me.first[from] = bit;
+          me.votes[0][from] = bit;
         },
         Second(me, { bit }, from) {
-          me.second[from] = bit;
+          me.votes[1][from] = bit;
         },
       },
       timer: {
         vote(me, node) {
-          node.toEveryone({ type: 'Second', bit: Number(countOnes(me.first) > 2) });
+          node.toEveryone({ type: 'Second', bit: Number(countOnes(me.votes[0]) > 2) });
           node.setTimer('decide', 2);
         },
         decide: (me, node) =>
-          node.decide(Number(countOnes(node.id === historian ? me.first : me.second) > 2)),
+          node.decide(Number(countOnes(node.id === historian ? me.votes[0] : me.votes[1]) > 2)),
       },
     }),
   });

@@ -61,12 +61,39 @@ const ANONYMITY_TESTS = 600;
 /** The tests of each node for dead fields. */
 const FIELD_TESTS = 4;
 
+/** Reaches a field such as `votes[phase]`. */
+const FIELD_DEPTH = 2;
+
 /** A node that takes more steps in one round may never stop. */
 const MAX_STEPS = 10_000;
 
 const findCause = ({ event: { kind } }: Timed): number => (kind.from < 0 ? kind.node : kind.from);
 const byTime = (a: Timed, b: Timed): number =>
   a.time - b.time || a.since - b.since || findCause(a) - findCause(b);
+
+/** The keys that lead from a state to one of its fields. */
+type Path = readonly string[];
+
+/** Lists the fields that are a list or a dictionary in all states. A node that is down has no state. */
+function listCollections(states: readonly Value[], depth: number): Path[] {
+  const owners = states.filter(isObject) as Fields[];
+  return Object.keys(depth > 0 ? (owners[0] ?? {}) : {}).flatMap((key) => {
+    const parts = owners.map((owner) => owner[key] as Value);
+    return parts.every(isObject)
+      ? [[key], ...listCollections(parts, depth - 1).map((path) => [key, ...path])]
+      : [];
+  });
+}
+
+/** Returns a frozen copy that has null in the field, if it has that field at all. */
+function clearField(state: Value, [key, ...rest]: Path): Value {
+  if (key === undefined) return null;
+  if (!isObject(state) || !Object.hasOwn(state, key)) return state;
+  const part = clearField((state as Fields)[key] as Value, rest);
+  return Object.freeze(
+    Array.isArray(state) ? state.with(Number(key), part) : { ...state, [key]: part },
+  ) as Value;
+}
 
 export class Lockstep {
   readonly arena: Arena;
@@ -85,7 +112,7 @@ export class Lockstep {
   /** Whether traitors keep their names in anonymous rounds, which multiplies the states. */
   private readonly namesTraitors: boolean;
   /** By round, the fields that are dead at its start. */
-  private readonly deadFields: Set<string>[];
+  private readonly deadFields: readonly (readonly Path[])[];
   private readonly vocabulary: Vocabulary;
   private readonly until: number;
   private readonly numbers = new Map<unknown, number>();
@@ -241,17 +268,12 @@ export class Lockstep {
   /** Returns the same number for local states that differ only in dead fields. */
   private identifyLocal(local: CachedLocal, node: number, round: number): number {
     const dead = this.deadFields[round];
-    return dead?.size ? this.clearFields(local, node, dead).id : local.id;
+    return dead?.length ? this.clearFields(local, node, dead).id : local.id;
   }
 
   /** Returns the local state that has null in these fields. */
-  private clearFields(local: CachedLocal, node: number, fields: ReadonlySet<string>): CachedLocal {
-    if (local.state === null) return local;
-    const entries = Object.entries(local.state).map(([field, value]) => [
-      field,
-      fields.has(field) ? null : value,
-    ]);
-    return this.arena.cache.replaceState(local, node, Object.freeze(Object.fromEntries(entries)));
+  private clearFields(local: CachedLocal, node: number, fields: readonly Path[]): CachedLocal {
+    return this.arena.cache.replaceState(local, node, fields.reduce(clearField, local.state));
   }
 
   private intern(state: NodeState, node: number, round: number): number {
@@ -312,7 +334,7 @@ export class Lockstep {
    * Gives nodes random inboxes, and repeats each round with null in place of the fields that may be dead, one at a time. Nearly any use
    * of a collection then throws, even where its content would make no difference.
    */
-  private findDeadFields(random: Random): Set<string>[] {
+  private findDeadFields(random: Random): Path[][] {
     const { nodes } = this.arena;
     const walks = Array.from({ length: FIELD_TESTS * nodes.length }, (_, test) => {
       const node = test % nodes.length;
@@ -326,29 +348,27 @@ export class Lockstep {
         return { node, before, inbox, after: state };
       });
     });
-    const locals = walks.flat().map(({ before }) => before.local);
-    const states = locals.filter(({ state }) => state !== null).map(({ state }) => state as Fields);
-    const collections = Object.keys(states[0] ?? {}).filter((field) =>
-      states.every((state) => isObject(state[field])),
-    );
-    const dead: Set<string>[] = [];
-    dead[this.rounds] = new Set(collections);
+    const dead: Path[][] = [];
+    const lastStates = walks.map((walk) => (walk.at(-1) as Step).after.local.state);
+    dead[this.rounds] = listCollections(lastStates, 1);
     // A field is dead if the next round overwrites it, or leaves it unread and it is dead there. So the last round comes first.
     for (let round = this.rounds - 1; round >= 0; round--) {
-      const later = dead[round + 1] as Set<string>;
-      const ignores = (field: string, { node, before, inbox, after }: Step): boolean => {
+      const later = dead[round + 1] as Path[];
+      const ignores = (field: Path, { node, before, inbox, after }: Step): boolean => {
         const identify = (state: NodeState): string =>
           `${this.clearFields(state.local, node, later).id} ${this.describe(state)}`;
         try {
-          const local = this.clearFields(before.local, node, new Set([field]));
+          const local = this.clearFields(before.local, node, [field]);
           return identify(this.advance({ ...before, local }, inbox, round)) === identify(after);
         } catch (error) {
           if (isUserError(error)) return false;
           throw error;
         }
       };
-      dead[round] = new Set(
-        collections.filter((field) => walks.every((walk) => ignores(field, walk[round] as Step))),
+      const steps = walks.map((walk) => walk[round] as Step);
+      const states = steps.map(({ before }) => before.local.state);
+      dead[round] = listCollections(states, FIELD_DEPTH).filter((field) =>
+        steps.every((step) => ignores(field, step)),
       );
     }
     return dead;
