@@ -40,7 +40,7 @@ it('fuzz accepts the number of Byzantine nodes and the timing model as flags', a
   const flags = ['--byzantine', '1', '--timing', 'partial', '--values', '0,1', '--fail-fast'];
   const { stdout } = await called(['fuzz', FILE, ...flags]);
   expect(stdout).toMatch(
-    /up to 1 traitor\.\nTiming: partially synchronous.*\nInputs of loyal nodes: 0 and 1\./,
+    /up to 1 traitor; no malformed messages\.\nTiming: partially synchronous.*\nInputs of loyal nodes: 0 and 1\./,
   );
   expect(stdout).toMatch(/is violated/);
 });

@@ -58,7 +58,7 @@ describe('tolerance', () => {
 
   test('says so in one line of the table and the caption if all is well', async () => {
     const line =
-      'Checked consistency and unanimity: synchronous timing, inputs 0 and 1, no losses, partitions or crashes.';
+      'Checked consistency and unanimity: synchronous timing, inputs 0 and 1, no losses, partitions or crashes, no malformed messages.';
     expect((await display(toleranceTable(rows)))?.toString().split('\n').slice(2)).toEqual([
       `${line} Every handler ran.`,
     ]);

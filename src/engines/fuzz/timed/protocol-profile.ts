@@ -12,8 +12,8 @@ import { type Paced, resumeWithin } from '../pacer.js';
 import type { Arena, Cast } from './arena.js';
 import { LONGEST_DELAY } from './delays.js';
 import { findInputFields, type RunsByInput } from './input-fields.js';
-import { fillInputs, takesInput } from './inputs.js';
-import { findStrings, listParts } from './message-parts.js';
+import { fillInputs, listInputValues, takesInput } from './inputs.js';
+import { findStrings, isLeaf, listParts } from './message-parts.js';
 import { MessageTypes } from './message-types.js';
 import { Stances } from './stances.js';
 import { getMessage, type Message, TimedRun } from './timed-run.js';
@@ -251,8 +251,11 @@ function* learnTypes(
   }
   const messages = new Map(samples.flatMap((one) => one.messages).map((one) => [JSON.stringify(one), one]));
   const examples = groupBy(messages.values(), ({ type }) => type);
+  // An invented object differs from the given one in every field. Lies may mix the two, so that they can change a single field.
+  const hasInvented = values.length > (model.values ?? listInputValues(problem.system)).length;
+  const wholeValues = hasInvented ? values.filter(isLeaf) : values;
   return {
-    types: new MessageTypes(examples, findInputFields(groups, values), values),
+    types: new MessageTypes(examples, findInputFields(groups, values), wholeValues),
     steps: countSteps(samples),
   };
 }
