@@ -134,6 +134,20 @@ describe('three generals survive a traitorous commander, but not a traitorous li
     expect(readWarnings()).toBe('');
   });
 
+  test('with `sender` in the grid of a built-in protocol that has a `commander`', () => {
+    const rows = tolerance(oralMessages, { nodes: 3, traitors: 1, sender: SIDES }, SHORT);
+    expect(rows).toMatchObject([
+      { verdict: 'violated', loyal: [0] },
+      { verdict: 'open', faulty: [0] },
+    ]);
+  });
+
+  test('a function that passes all parameters on is not told to add a `king`', () => {
+    const readWarnings = captureWarnings();
+    compare((point: object) => oralMessages(point), { nodes: 3, traitors: 1, commander: SIDES }, FEW);
+    expect(readWarnings()).not.toContain('king');
+  });
+
   test("the default and 'worst' spare nobody", () => {
     // Without relays, only the commander can do harm.
     const grid = { nodes: 4, depth: 0, traitors: 1 };
