@@ -162,6 +162,15 @@ describe('compare', () => {
     expect(listRates(rows)).toEqual([1, 0, 1, 1]);
   });
 
+  test("a grid's `commander` adds to the lists of a copy of a built-in protocol", () => {
+    captureWarnings();
+    // Without relays, only the commander can do harm.
+    const copy = (lists: object) => system({ ...oralMessages({ nodes: 4, depth: 0 }), ...lists });
+    const grid = { traitors: 1, commander: 'loyal' };
+    expect(listRates(compare(copy({ loyal: [1] }), grid, FEW))).toEqual([1]);
+    expect(() => compare(copy({ faulty: [0] }), grid, FEW)).toThrow(/node 0 would be in both/);
+  });
+
   test('the warning about a crashed leader names `loyal`', () => {
     const readWarnings = captureWarnings();
     compare(paxos, { nodes: 3, crashed: 1 }, FEW);
