@@ -388,6 +388,27 @@ describe('captions and proofs name the restriction', () => {
     },
   );
 
+  test('if the search replaces a scripted fault of a loyal node', () => {
+    captureWarnings();
+    const size = { nodes: 3, traitors: 1 };
+    const scripted = () => system({ ...oralMessages(size), loyal: [1, 2] });
+    expect(tolerance(scripted, size, SHORT)[0]?.loyal).toEqual([1, 2]);
+    const crashing = generals(inLockstep, { loyal: [1, 2], faults: { crash: [{ node: 1, at: 1 }] } });
+    const [proof] = tolerance(() => crashing, size, { ...BROADCAST, faults: {} });
+    expect(proof).toMatchObject({ verdict: 'holds', loyal: [1, 2] });
+    expect(explore(crashing, { faults: { crash: 1 }, limits: { states: 100 } }).loyal).toEqual([1, 2]);
+  });
+
+  test('but call no node loyal that a budget lists', () => {
+    captureWarnings();
+    const spared = system({ nodes: 4, role: inLockstep, inputs: [1, null, null, null], loyal: [0, 1] });
+    for (const faults of [
+      { byzantine: 1, crash: { nodes: [0], atMost: 1 } },
+      { byzantine: { 0: [] }, crash: 1 },
+    ])
+      expect(fuzz(spared, { ...SHORT, ...BROADCAST, faults }).loyal).toEqual([1]);
+  });
+
   test('in a map, a sweep, and the result of verify', () => {
     const rows = tolerance(() => generals(inLockstep, LISTS.traitor), { nodes: 3, traitors: 1 }, BROADCAST);
     expect(rows[0]).toMatchObject({ verdict: 'holds', faulty: [0] });
