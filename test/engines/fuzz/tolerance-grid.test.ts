@@ -125,6 +125,11 @@ test('the map has a panel for each value, whose boundary gets that value', async
   expect([...seen]).toEqual([3, 4]);
 });
 
+test('a function may clone a size without parameters', () => {
+  const cloning = (size: { nodes: number }) => crusader({ ...structuredClone(size), quorum: 3 });
+  expect(listVerdicts(tolerance(cloning, FOUR, WEAKLY))).toEqual(['holds']);
+});
+
 test('attackIn selects by a parameter', () => {
   expect(attackIn(rows, { quorum: 3 }).run.nodes).toBe(5);
   expect(() => attackIn(rows, { quorum: 4 })).toThrow(/No attack was found/);

@@ -343,6 +343,13 @@ describe('refusals', () => {
     expect(call).toThrow(/With loyal: \[0, 1, 2\], only \d of the 4 nodes can still fail/);
   });
 
+  test.each(['loyal', 'faulty'])('`%s` in a grid, with the form that works', (list) => {
+    const grid = { nodes: 3, traitors: 1, [list]: [0] };
+    const advice = `system({ ...old, ${list}: [0] })`;
+    expect(() => compare(() => generals(inLockstep), grid, BROADCAST)).toThrow(advice);
+    expect(() => tolerance(() => generals(inLockstep), grid, BROADCAST)).toThrow(advice);
+  });
+
   test('a node in both lists, or in none of the system', () => {
     expect(() => generals(inLockstep, { loyal: [1], faulty: [1] })).toThrow(/Node 1 is in both/);
     expect(() => generals(inLockstep, { loyal: [3] })).toThrow(/Each node in `loyal`/);
