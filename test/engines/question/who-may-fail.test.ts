@@ -120,7 +120,10 @@ describe('three generals survive a traitorous commander, but not a traitorous li
 
   test('a commander that is always the traitor casts no doubt on the result', () => {
     const readWarnings = captureWarnings();
-    const agree = always('lieutenants agree', ({ nodes: [, a, b] }) => [a!.decided, b!.decided].includes(undefined) || a!.decided === b!.decided);
+    const agree = always(
+      'lieutenants agree',
+      ({ nodes: [, a, b] }) => [a!.decided, b!.decided].includes(undefined) || a!.decided === b!.decided,
+    );
     const grid = { nodes: 3, traitors: 1, commander: 'traitor' };
     const [proved] = tolerance(() => generals(inLockstep), grid, { ...BROADCAST, properties: [agree] });
     expect(proved?.verdict).toBe('holds');
