@@ -1,3 +1,4 @@
+// @ts-nocheck: plain JavaScript
 /*
  * Protocols as a student writes them: they trust that a message has its declared types. Each comes in a right version, and in one
  * with a wrong threshold or too few phases. The verdicts are the textbook's, for one traitor.
