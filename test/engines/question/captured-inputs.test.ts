@@ -1,6 +1,17 @@
 /** A search that varies the inputs refuses a judge that reads them from the outer list. */
 // @module-tag long
-import { always, compare, type End, explore, fuzz, inRounds, lossCurve, system, tolerance } from 'quorumlab';
+import {
+  always,
+  compare,
+  type End,
+  explore,
+  fuzz,
+  inRounds,
+  lossCurve,
+  phaseKing,
+  system,
+  tolerance,
+} from 'quorumlab';
 import { expect, test } from 'vitest';
 import { captureWarnings } from '../compare/protocols.js';
 
@@ -40,6 +51,18 @@ test.each([
   expect(() => fuzz(system({ ...majority, name: 'copy' }), options)).toThrow(REFUSAL);
   expect(() => fuzz(majority, replaced)).toThrow(REFUSAL);
   expect(() => explore(majority, replaced)).toThrow(REFUSAL);
+});
+
+test('a copy of a built-in protocol is refused too', () => {
+  const inputs = [1, 1, 1, 1, 1];
+  const copy = system({ ...phaseKing({ nodes: 5 }), inputs });
+  const vetoed = always(
+    'veto',
+    ({ nodes }) => !inputs.includes(0) || nodes.every(({ decided }) => decided !== 1),
+  );
+  const options = { properties: [vetoed], values: [0, 1], limits: { steps: 1_000 } };
+  expect(() => compare(copy, { traitors: 1 }, options)).toThrow(REFUSAL);
+  expect(() => tolerance(() => copy, { nodes: 5, traitors: 1 }, options)).toThrow(REFUSAL);
 });
 
 test('outcomes and measures are refused where they are evaluated', () => {
