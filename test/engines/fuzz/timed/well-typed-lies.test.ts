@@ -93,7 +93,7 @@ function listHeard<Heard extends object>(write: (input: number) => Heard, option
 
 describe('a lie', () => {
   test.each(Object.entries(ENCODINGS))('holds a possible input if that is sent as %s', (_, encoding) => {
-    const { values, write, read } = encoding as {
+    const { values, write, read } = encoding as unknown as {
       values: unknown[];
       write: (input: unknown) => Fields;
       read: (message: Fields) => unknown;
