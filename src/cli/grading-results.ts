@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import { existsSync, readdirSync, writeFileSync } from 'node:fs';
+import { existsSync, readdirSync, statSync, writeFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { basename, dirname, join, relative, resolve, sep } from 'node:path';
 import { stderr, stdout } from 'node:process';
@@ -7,6 +7,7 @@ import { formatQuantity } from '../figures/core/format-text.js';
 import {
   formatChange,
   formatKept,
+  HOW_TO_FORGET,
   HOW_TO_REGRADE,
   STILL_SHOWN,
 } from '../grading/gradebook/changed-grades.js';
@@ -18,7 +19,6 @@ import {
   formatLatenessRow,
   formatPointsRow,
   type Gradebook,
-  isFinal,
   listUnknownLateness,
   type RecordedTotal,
 } from '../grading/gradebook/gradebook.js';
@@ -28,13 +28,14 @@ import {
   formatGradesCsv,
   formatGradesJson,
   formatTotalsCsv,
+  listOpenTotals,
 } from '../grading/gradebook/gradebook-csv.js';
 import { isGraderPage } from '../grading/gradebook/html-page.js';
 import { nameStudentPages, renderStudentPage, toFileName } from '../grading/gradebook/student-page.js';
 import { renderAnswers } from '../grading/marking/render-answers.node.js';
 import { differInLateness } from '../grading/marking/review.js';
 import { addByteOrderMark, OVERRIDE_COLUMNS } from '../grading/settings/override-rows.js';
-import type { Warn } from '../grading/settings/read-text.node.js';
+import { readText, type Warn } from '../grading/settings/read-text.node.js';
 import { removeFile, writeFileAtomically } from '../util/atomic-write.node.js';
 import { formatCount } from '../util/format-text.js';
 import { ignoreInGit } from '../util/ignore-in-git.node.js';
@@ -100,6 +101,9 @@ export async function writeResults(results: ClassResults, paths: ResultPaths): P
       await writeFileAtomically(join(feedback, name), renderStudentPage(student, gradebook));
     }
   }
+  // Before the class page, which describes that file.
+  if (paths.overrides !== undefined && !existsSync(paths.overrides))
+    createOverrides(paths.overrides, listPending(gradebook).formatRows(''));
   if (report !== undefined) {
     const linkStudent = (student: string): string | undefined => {
       const page = pages.get(student);
@@ -108,8 +112,8 @@ export async function writeResults(results: ClassResults, paths: ResultPaths): P
     await writeFileAtomically(
       report,
       renderClassPage(
-        { ...gradebook, grades: collapseGroups(gradebook), warnings },
-        { ...(await describeOverrides(paths.overrides, report)), linkStudent },
+        { ...gradebook, warnings },
+        { ...(await describeOverrides(paths.overrides, report, gradebook)), linkStudent },
       ),
     );
   }
@@ -132,6 +136,12 @@ export async function writeResults(results: ClassResults, paths: ResultPaths): P
     );
     printList(gradebook.kept.map(formatKept), report);
   }
+  if (gradebook.recalled.length > 0) {
+    print(
+      `Grades that stay, although their files are gone: ${formatCount(gradebook.recalled.length)}. ${HOW_TO_FORGET}`,
+    );
+    printList(gradebook.recalled, report);
+  }
   const skipped = gradebook.files.filter(({ status }) => status === 'not graded');
   if (skipped.length > 0) {
     print(`Files that were not graded: ${formatCount(skipped.length)}.`);
@@ -144,17 +154,37 @@ export async function writeResults(results: ClassResults, paths: ResultPaths): P
   for (const remedy of gradebook.remedies) print(remedy);
 }
 
-/** Describes the overrides file for the class page, which saves it. `reportPending` creates it if it is missing. */
+/** Describes the overrides file for the class page, which saves it. */
 async function describeOverrides(
   path: string | undefined,
   report: string,
+  { courseId, students, allNotebooks }: ClassResults,
 ): Promise<Omit<ClassPageOptions, 'linkStudent'>> {
   const { readMergedRevisions } = await import('../grading/marking/merge-downloads.node.js');
   const merged = path === undefined ? {} : readMergedRevisions(path);
+  const { listRowTargets } = await import('../grading/settings/edit-overrides.js');
+  const contents =
+    path === undefined || !existsSync(path)
+      ? undefined
+      : {
+          modified: statSync(path).mtimeMs,
+          targets: listRowTargets(readText(path), path),
+          students: students.flatMap(({ name, entry, formerNames = [], uploads }) =>
+            [
+              name,
+              entry?.email ?? [],
+              entry?.login ?? [],
+              formerNames,
+              uploads.flatMap(({ group }) => group ?? []),
+            ].flat(),
+          ),
+          notebooks: allNotebooks,
+        };
   return {
-    course: resolve(path ?? report),
+    course: courseId ?? resolve(path ?? report),
+    formerCourse: resolve(path ?? report),
     run: randomUUID(),
-    overrides: { name: basename(path ?? 'overrides.csv'), exists: path !== undefined, merged },
+    overrides: { name: basename(path ?? 'overrides.csv'), exists: path !== undefined, merged, contents },
     overridesPath: path && resolve(path),
   };
 }
@@ -182,28 +212,19 @@ async function writePlatformFiles(
   return filled?.exported ?? [];
 }
 
-/** Neither platform's gradebook import can leave a cell unchanged. Moodle's needs email addresses. */
-function warnOfImports(
-  { grades, handouts, students }: Gradebook,
-  { totals, canvas, moodle }: ResultPaths,
-): string[] {
-  if (grades.every((grade) => isFinal(grade) || !handouts.some(({ name }) => name === grade.notebook)))
-    return [];
-  const warnings: string[] = [];
-  if (
-    totals !== undefined &&
-    canvas === undefined &&
-    moodle === undefined &&
-    students.some(({ entry }) => entry?.email)
-  )
-    warnings.push(
-      `${totals} has - for totals that are not final, and Moodle's import erases the grade of such a cell. Import it only into grade items without grades of your own. The worksheet of --moodle is always safe to upload.`,
-    );
+/** On both platforms, a gradebook import erases the grade of a cell without a number. Moodle's needs email addresses. */
+function warnOfImports(gradebook: Gradebook, { totals, canvas, moodle }: ResultPaths): string[] {
+  const open = listOpenTotals(gradebook);
+  if (open.length === 0) return [];
   if (canvas !== undefined)
-    warnings.push(
-      `${canvas} has empty cells for totals that are not final, and Canvas's import erases the grade of such a cell. Import it only into assignments without grades of your own.`,
-    );
-  return warnings;
+    return [`${canvas} leaves out these students, whose total is open: ${open.join('; ')}.`];
+  const mayBeImported =
+    totals !== undefined && moodle === undefined && gradebook.students.some(({ entry }) => entry?.email);
+  return mayBeImported
+    ? [
+        `Do not import ${totals} yet: it has - for an open total, and Moodle's import erases the grade of such a cell. The worksheet of --moodle is safe to upload.`,
+      ]
+    : [];
 }
 
 /**
@@ -240,11 +261,7 @@ async function removeOldPages(
       ];
 }
 
-function reportPending(
-  gradebook: Gradebook,
-  { overrides: path, report }: ResultPaths,
-  overrides: string,
-): void {
+function listPending(gradebook: Gradebook) {
   const grades = collapseGroups(gradebook);
   const byHand = grades.filter(awaitsMark);
   // A changed answer has a row already, and a warning that says how to edit it.
@@ -253,12 +270,16 @@ function reportPending(
   const ambiguous = waiting.filter(({ review }) => differInLateness(review?.versions ?? []));
   const unmarked = waiting.filter((grade) => !ambiguous.includes(grade));
   const untimed = listUnknownLateness(grades);
-  const listRows = (blank?: string): string[] => [
+  const formatRows = (blank?: string): string[] => [
     OVERRIDE_COLUMNS.join(','),
     ...unmarked.map((grade) => formatPointsRow(grade, blank)),
     ...untimed.map((grade) => formatLatenessRow(grade, blank)),
   ];
-  if (path !== undefined && !existsSync(path)) createOverrides(path, listRows(''));
+  return { byHand, ambiguous, unmarked, untimed, formatRows };
+}
+
+function reportPending(gradebook: Gradebook, { report }: ResultPaths, overrides: string): void {
+  const { byHand, ambiguous, unmarked, untimed, formatRows } = listPending(gradebook);
   if (byHand.length > 0)
     print(
       `Answers that need manual grading: ${formatCount(byHand.length)}. ${report ? `Mark them in ${report}.` : 'Add --report <file> to mark them.'}`,
@@ -274,7 +295,7 @@ function reportPending(
   const example = unmarked.find(({ id, assignment }) => id !== assignment);
   const key = example ? ` (#${example.id} is the id of assignment ${example.assignment})` : '';
   print(`The students below have no total yet. ${action} these rows in ${overrides}, and grade again${key}:`);
-  printList(listRows(), report);
+  printList(formatRows(), report);
 }
 
 function createOverrides(path: string, rows: readonly string[]): void {

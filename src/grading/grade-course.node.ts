@@ -67,7 +67,7 @@ export async function gradeCourse(folder: string, options: CourseOptions = {}): 
   const { onWarning = console.warn } = options;
   // Loaded on demand: `quorumlab/parallel` is mostly used for sampling.
   const { gradeClass } = await import('./gradebook/grade-class.node.js');
-  const { grades, files, changes, kept, warnings, remedies, recordAnswers } = await gradeClass(
+  const { grades, files, changes, kept, recalled, warnings, remedies, recordAnswers } = await gradeClass(
     expandIfText(folder),
     {
       ...options,
@@ -81,6 +81,7 @@ export async function gradeCourse(folder: string, options: CourseOptions = {}): 
   for (const change of changes) onWarning(`A grade has changed. ${formatChange(change)}`);
   for (const grade of kept)
     onWarning(`A final grade stays. ${formatKept(grade)} To adopt the new result, pass regrade: true.`);
+  for (const line of recalled) onWarning(`A grade stays, although its file is gone. ${line}`);
   await recordAnswers(onWarning);
   return grades.map(toCourseGrade);
 }

@@ -2,6 +2,7 @@ import { isFigureId } from '../assignments/authoring/notebook-text.js';
 import { isUneditedNote } from '../jupyter/cell-fingerprint.js';
 import { type FileCell, toRecord } from '../jupyter/parse-ipynb.js';
 import { readSavedScores } from '../notebook/saved-scores.js';
+import { loadOptional } from '../util/optional-dependency.node.js';
 import {
   type CourseChecks,
   findAssignment,
@@ -9,7 +10,7 @@ import {
   listAssignments,
   readNumbers,
 } from './find-assignments.js';
-import { type CellGrade, flagAnswer, type GradingOptions } from './grade.js';
+import { type CellGrade, flagAnswer, type GradingOptions, MAGICS, SYNTAX_ERROR } from './grade.js';
 import type { Grader } from './grader-pool.node.js';
 import { compareWithHandouts, fingerprintCell, type Stub } from './handout-cells.node.js';
 import { writeRepairCell } from './individual/homework-notebook.js';
@@ -45,7 +46,10 @@ export async function gradeNotebook(
     isUntouchedRepair: repairStubs.includes(fingerprintCell(source)),
   }));
   const found = await grader.grade({ cells: jobCells, ...options });
-  const grades = found.map((grade) => flagDisagreement(grade, cells[grade.cell]));
+  const located = await Promise.all(
+    found.map((grade) => locateSyntaxError(grade, cells[grade.cell]?.source ?? '')),
+  );
+  const grades = located.map((grade) => flagDisagreement(grade, cells[grade.cell]));
   const edited = [...cells.entries()].filter(([i, cell]) => !jobCells[i]?.isHandout && !isUneditedNote(cell));
   const stated = selectStated(stubs, cells, options.course);
   const unchecked = edited.flatMap(([i, cell]) => flagUnchecked(cell, i, stated, grades, options.course));
@@ -65,6 +69,23 @@ function selectStated(stubs: readonly Stub[], cells: readonly FileCell[], course
   return stubs.map((stub) =>
     isStated(stub) ? stub : { ...stub, variable: '', id: hasCheck(stub) ? '' : stub.id },
   );
+}
+
+/**
+ * Gives a syntax error its line. The grader's own parser backtracks, and so blames the start of the enclosing arrow function.
+ * Without the optional esbuild, the message names no line.
+ */
+async function locateSyntaxError(grade: CellGrade, source: string): Promise<CellGrade> {
+  if (grade.verdict !== 'wrong shape' || !grade.message.startsWith(SYNTAX_ERROR)) return grade;
+  const esbuild = await loadOptional<typeof import('esbuild')>('esbuild');
+  const error = await esbuild?.transform(source.replace(MAGICS, ''), { loader: 'ts' }).then(
+    () => undefined,
+    ({ errors }: import('esbuild').TransformFailure) => errors?.[0],
+  );
+  const message = error?.location
+    ? `${SYNTAX_ERROR}: ${error.text} in line ${error.location.line}.`
+    : `${SYNTAX_ERROR}.`;
+  return { ...grade, message };
 }
 
 /** Flags an answer if the saved notebook shows it as right and the grader disagrees. */

@@ -86,6 +86,12 @@ export interface JobCell {
   readonly isUntouchedRepair?: boolean;
 }
 
+/** Matches the lines of a cell that are commands to the kernel. */
+export const MAGICS = /^[ \t]*%(npm|whos?)\b.*$/gm;
+
+/** Starts the message of an answer that cannot be parsed. */
+export const SYNTAX_ERROR = 'The cell is not valid TypeScript';
+
 /** Ends the message of an answer that is left to the teacher. */
 export const BY_HAND_NOTICE = 'It will be graded by hand.';
 

@@ -3,10 +3,11 @@
  * `check:variable:id` for each answer cell. `npm run handouts` keeps the records of all versions of the workbook.
  */
 import { createHash } from 'node:crypto';
-import { readFileSync } from 'node:fs';
-import type { FileCell } from '../jupyter/parse-ipynb.js';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { type FileCell, parseNotebookCells } from '../jupyter/parse-ipynb.js';
 import { findCheckCalls } from './find-assignments.js';
-import type { Handout } from './submissions/handouts.node.js';
 
 /** The build copies it from the export package, which reads it too. */
 const WORKBOOK_RECORD = new URL('../../dist/grading/handouts.txt', import.meta.url);
@@ -43,7 +44,11 @@ function recordUnfinished(cells: readonly FileCell[]): string[] {
 }
 
 /** Returns the record of one of a course's notebooks, as the teacher has it and as it was released. */
-export const recordHandout = ({ name, cells, released }: Handout): string =>
+export const recordHandout = ({
+  name,
+  cells,
+  released,
+}: { readonly name: string } & Readonly<Record<'cells' | 'released', readonly FileCell[]>>): string =>
   [
     encodeURIComponent(name),
     ...new Set([...recordCells([...cells, ...released]), ...recordUnfinished(released)]),
@@ -63,6 +68,28 @@ export function isWorkbookText(source: string): boolean {
   const fingerprint = fingerprintCell(source);
   return readWorkbookRecords().some((record) => record.has(fingerprint));
 }
+
+/** The workbook's notebooks. They exist only in a clone. */
+export const WORKBOOK = fileURLToPath(new URL('../../notebooks', import.meta.url));
+
+let workbookCells: readonly (FileCell & { readonly notebook: string })[] | undefined;
+
+/** Lists the cells of the present edition, each with the name of its notebook. */
+export function readWorkbookCells(): NonNullable<typeof workbookCells> {
+  workbookCells ??= (existsSync(WORKBOOK) ? readdirSync(WORKBOOK) : [])
+    .filter((file) => file.endsWith('.ipynb'))
+    .flatMap((file) =>
+      parseNotebookCells(readFileSync(join(WORKBOOK, file))).map(({ outputs: _, ...cell }) => ({
+        ...cell,
+        notebook: file.replace(/\.ipynb$/, ''),
+      })),
+    );
+  return workbookCells;
+}
+
+/** Whether a folded solution in a cell is the workbook's own. Those are for exercises without points. */
+export const isWorkbookSolution = (solution: string, cell: string): boolean =>
+  isWorkbookText(cell) || readWorkbookCells().some(({ source }) => source.includes(solution.trim()));
 
 /**
  * Compares a submission with the handouts.

@@ -1,13 +1,15 @@
 // @module-tag browser
-import { readFileSync, writeFileSync } from 'node:fs';
+
+import { readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Browser, Locator } from 'playwright-core';
+import type { Browser, Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { called } from '../cli/run-cli.js';
 import { type Files, notebook } from '../grading/class/support.js';
 import { createCourse, plot, text } from '../grading/class/written-course.js';
 import { PATIENCE } from '../patience.js';
 import { shareGrader } from '../support/shared-grader.js';
+import { folderWith } from '../support/temp-folder.js';
 import { downloadMarks, enterMark, findCard, findPoints, openPage } from './class-page.js';
 import { openBrowser } from './launch-browser.js';
 
@@ -61,6 +63,11 @@ async function setUp(files: Files) {
   return { ...course, page, locate, read, grade, gradeAndOpen, allowWriting };
 }
 
+const save = async (page: Page, message: string | RegExp = 'Saved overrides.csv'): Promise<void> => {
+  await page.getByText('Save to overrides.csv').click();
+  await page.getByRole('status').getByText(message).waitFor();
+};
+
 test('the grading page keeps entered marks across a reload and a regrade, and its download keeps an extension that was typed meanwhile', async () => {
   const { page, folder, read, write, gradeAndOpen } = await setUp({
     'overrides.csv': 'Student;Assignment;Points;Extension;Tutor\nbob;;;2;Zoë\n',
@@ -101,16 +108,12 @@ test('the grading page keeps entered marks across a reload and a regrade, and it
 test('the grading page saves marks directly to overrides.csv, keeping edits made to the file in the meantime', async () => {
   const { page, read, write, gradeAndOpen, allowWriting } = await setUp({});
   await allowWriting();
-  const save = async (): Promise<void> => {
-    await page.getByText('Save to overrides.csv').click();
-    await page.getByText('Saved overrides.csv').waitFor();
-  };
   await gradeAndOpen();
   await enterMark(page, 'ada', '1');
-  await save();
+  await save(page);
   write('overrides.csv', `${read('overrides.csv').replace('#W.2,1', '#W.2,2')}bob,hw,,,3,,\n`);
   await enterMark(page, 'bob', '4');
-  await save();
+  await save(page);
   expect(read('overrides.csv')).toMatch(
     /^\ufeffstudent,.*\nada,hw,#W\.2,2,,,,a\w+\nbob,hw,#W\.2,4,,,,a\w+\nbob,hw,,,3,,,\n$/,
   );
@@ -365,4 +368,135 @@ test("markup in a student's answer cannot run scripts, load resources, or add co
   await openPage(page, locate('results/students/ada.html'));
   await expectInert();
   expect(requests.filter((url) => !/^(data:|file:.*\.html$)/.test(url))).toEqual([]);
+});
+
+test("the table has each student's total, and leads by keyboard to wrong code, which can get partial credit", async () => {
+  const broken =
+    'const mine = role({\n  start: (me: object) => {\n    send(1, { type: 1 ;\n  },\n});\ncheck.bothAttack(mine);';
+  const write = (code: string, answer: string): string =>
+    notebook([
+      text('**4.1 (2 points).** Attack.'),
+      code,
+      text('**W.2 (4 points).** Why?'),
+      text(`**Answer W.2.**\n\n${answer}`),
+    ]);
+  const { page, folder, locate, gradeAndOpen } = await setUp({
+    'course.json': LATE_COURSE,
+    'source/hw/hw.ipynb': write('check.bothAttack(todo());', ''),
+    'submitted/ada/hw.ipynb': write('check.bothAttack(todo());', 'Because.'),
+    'submitted/bob/hw.ipynb': write(broken, ''),
+    'submitted/bob/timestamp.txt': THREE_DAYS_LATE,
+  });
+  const readRow = (student: string) =>
+    page.locator('.class-table tr', { hasText: student }).locator('td').allTextContents();
+  await gradeAndOpen();
+  expect([await readRow('ada'), await readRow('bob')]).toEqual([
+    ['open', 'open', '', 'your mark for W.2'],
+    ['0', '0', '3', ''],
+  ]);
+  await page.locator('.class-table a').first().focus();
+  for (const key of ['ArrowDown', 'Enter']) await page.keyboard.press(key);
+  expect(await findCard(page, 'ada').isVisible()).toBe(false);
+  expect(await findCard(page, 'bob').textContent()).toContain('type: 1 ;');
+  await enterMark(page, 'bob', '1');
+  await page.getByText('Show all students').click();
+  expect(await findCard(page, 'ada').isVisible()).toBe(true);
+  await downloadMarks(page, folder);
+  await gradeAndOpen();
+  expect(await readRow('bob')).toEqual(['0.7', '0.7', '3', '']);
+
+  await openPage(page, locate('results/students/bob.html'));
+  expect(await page.locator('body').textContent()).toMatch(/Attack\..*in line 3\./s);
+  expect(await page.locator('.numbered > span').nth(2).textContent()).toContain('type: 1 ;');
+  expect(await page.locator('.subtotal').textContent()).toMatch(
+    /^0\.7 of 6 points\. .*2020-02-01 12:00.*10%/,
+  );
+});
+
+test('the status does not say that all is marked while a total is open', async () => {
+  const { page, write, gradeAndOpen } = await setUp({
+    'course.json': '{ "due": { "hw": "2020-02-01 12:00 UTC" }, "late": { "lostPerDay": 0.1 } }',
+    'overrides.csv': 'student,assignment,points\nada,W.2,1\nbob,W.2,1\n',
+  });
+  await gradeAndOpen();
+  expect(await page.locator('nav strong').textContent()).toBe('Open totals: 2');
+  write('course.json', LATE_COURSE);
+  await gradeAndOpen();
+  expect(await page.locator('nav strong').textContent()).toBe('All marked');
+});
+
+test("saving refuses another course's file, and restores marks that went into a copy", async () => {
+  const { page, folder, read, write, gradeAndOpen, allowWriting } = await setUp({});
+  await allowWriting();
+  await gradeAndOpen();
+  const own = read('overrides.csv');
+  await enterMark(page, 'ada', '1');
+  for (const row of ['ada,other,#A.1,', 'kim,hw,#W.2,']) {
+    const other = `student,notebook,assignment,points\n${row}\n`;
+    write('overrides.csv', other);
+    await save(page, /^Nothing was saved. That is not this course's/);
+    expect(read('overrides.csv')).toBe(other);
+    await enterMark(page, 'ada', '1');
+  }
+  for (const _ of ['the copy', 'the course']) {
+    write('overrides.csv', own);
+    await save(page);
+    await expect.poll(() => read('overrides.csv')).toContain('ada,hw,#W.2,1');
+  }
+  write('overrides.csv', read('overrides.csv').replace('#W.2,1', '#W.2,2'));
+  await enterMark(page, 'bob', '3');
+  await save(page);
+  expect(await findPoints(page, 'ada').inputValue()).toBe('2');
+
+  write('overrides.csv', own);
+  await downloadMarks(page, folder);
+  await gradeAndOpen();
+  expect(read('results/totals.csv')).toContain('\nbob,3,3');
+});
+
+test('an earlier tab keeps showing its marks, and takes no more, once a later page is open', async () => {
+  const { page, locate, grade, gradeAndOpen, allowWriting } = await setUp({});
+  await allowWriting();
+  await gradeAndOpen();
+  await enterMark(page, 'ada', '1');
+  await save(page);
+  await grade();
+  await openPage(await page.context().newPage(), locate('results/class.html'));
+  await page.getByText('The class has been graded again').waitFor();
+  expect([await findPoints(page, 'ada').inputValue(), await findPoints(page, 'ada').isDisabled()]).toEqual([
+    '1',
+    true,
+  ]);
+});
+
+test("unsaved marks of 3.0.0 are taken over, and outlast a new name of the course's folder", async () => {
+  const { page, folder, locate, gradeAndOpen } = await setUp({});
+  await gradeAndOpen();
+  await enterMark(page, 'ada', '1');
+  await page.evaluate(`for (const [key, draft] of Object.entries(localStorage)) {
+    localStorage.removeItem(key);
+    localStorage.setItem(key.replace(/ \\S+/, () => ${JSON.stringify(` ${locate('overrides.csv')}`)}), draft);
+  }`);
+  await page.reload();
+  const renamed = join(folderWith({}), 'renamed');
+  renameSync(folder, renamed);
+  await called(['grade', '.', '--workers', '1'], renamed);
+  await openPage(page, join(renamed, 'results/class.html'));
+  expect(await findPoints(page, 'ada').inputValue()).toBe('1');
+});
+
+test("a draft shows another marker's saved mark, and is saved only after a choice", async () => {
+  const { page, read, write, gradeAndOpen, allowWriting } = await setUp({});
+  await allowWriting();
+  await gradeAndOpen();
+  for (const student of ['ada', 'bob']) await enterMark(page, student, '1');
+  write('overrides.csv', read('overrides.csv').replaceAll('#W.2,', '#W.2,3'));
+  await gradeAndOpen();
+  await save(page, /^Nothing was saved.*two marks for ada/);
+  expect(await findCard(page, 'ada').locator('.conflict').textContent()).toContain('yours: 3');
+  await findCard(page, 'ada').getByText('Keep mine').click();
+  await findCard(page, 'bob').getByText('Use that mark').click();
+  await save(page);
+  await gradeAndOpen();
+  expect(read('results/totals.csv')).toContain('\nada,1,1\nbob,3,3\n');
 });

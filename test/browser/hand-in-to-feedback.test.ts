@@ -124,5 +124,5 @@ test('a lab is submitted, marked, resubmitted and marked again, and the Moodle e
   );
   const feedback = await readFeedback('Bob Kahn');
   expect(feedback).toMatch(/3 of 25 points\..*Much better\..*Each phase/s);
-  expect(feedback).not.toMatch(/Try again|No idea|Ada/);
+  expect(feedback).not.toMatch(/Try again|No idea|\bAda\b/);
 });

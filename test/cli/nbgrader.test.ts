@@ -10,7 +10,7 @@ import { Jupyter } from '../../kernel/test/support/jupyter-environment.js';
 import type { Notebook } from '../../src/jupyter/notebook.js';
 import { writeFiles } from '../grading/class/support.js';
 import { right } from '../grading/correct-answers.js';
-import { confirm } from '../grading/release/edited-course.js';
+import { confirm, confirmAll } from '../grading/release/edited-course.js';
 import { describeGuess, EDITED_GUESSES, STORED_VERDICT } from '../grading/release/edited-guesses.js';
 import { readPackedFile } from '../support/releases.js';
 import { folderWith } from '../support/temp-folder.js';
@@ -200,6 +200,7 @@ export const quiz = assignment({ name: 'quiz', points: 10, checks: (n) => Number
     expect(code, stdout + stderr).toBe(0);
     return stdout + stderr;
   };
+  await confirmAll(course);
   const told = await run('generate_assignment quiz', 'try autograde quiz', 'try export');
   expect(told).toMatch(/quiz of late is not graded.*"timeZone"/);
   expect(told).toMatch(/quiz of untimed is not graded.*"onTime": \["quiz"\]/);
@@ -239,6 +240,7 @@ test("nbgrader hands out the same guesses as `course release`, and grading and f
   mkdirSync(join(course, 'source', NAME, 'backups'));
   writeFileSync(join(course, 'source', NAME, 'backups', file), JSON.stringify(source));
 
+  await confirmAll(course);
   const warnings = await run(`generate_assignment ${NAME}`);
   expect(readdirSync(join(course, 'release', NAME))).not.toContain('backups');
   const released = await called(['course', 'release', '.', '--to', 'students'], course);

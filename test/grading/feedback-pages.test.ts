@@ -1,5 +1,6 @@
 /** What a course's own assignments show on the grader's pages. Drawing runs the answer too, but never changes its verdict. */
 // @module-tag long
+
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseHTML } from 'linkedom';
@@ -13,6 +14,7 @@ import { called, root } from '../cli/run-cli.js';
 import { shareGrader, useOwnGraders } from '../support/shared-grader.js';
 import { createFolder, notebook } from './class/support.js';
 import { gradeSources } from './grade-sources.js';
+import { releaseConfirmed } from './release/edited-course.js';
 
 shareGrader();
 
@@ -119,7 +121,7 @@ test("the pages typeset the teacher's formulas, but neither prices nor the stude
   expect(feedback.formulas).toEqual(['m2', '3f<n', 'c+1']);
   for (const text of ['costs $5 and a rack $10, so ', '<b>$20</b>', quoted])
     expect(feedback.text).toContain(text);
-  expect(marking.formulas).toEqual(['r1', 'm2']);
+  expect(marking.formulas).toEqual(['m2', 'r1', 'm2']);
   expect(marking.text).toContain(' for $5 or $6.');
 });
 
@@ -134,7 +136,7 @@ test('the stub inRounds(todo()) is "not started" in the kernel and in the grader
     ...COURSE,
     'source/week.ipynb': notebook(cells, { kernelspec: metadata.kernelspec }),
   });
-  expect(await called(['course', 'release', '.', '--to', 'submitted/ada'], folder)).toMatchObject({
+  expect(await releaseConfirmed(['.', '--to', 'submitted/ada'], folder)).toMatchObject({
     code: 0,
   });
   const { notebook: executed, failed } = await executeNotebook(join(folder, 'submitted/ada/week.ipynb'));

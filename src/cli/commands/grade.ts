@@ -1,4 +1,4 @@
-import { existsSync } from 'node:fs';
+import { existsSync, mkdirSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import type { Command } from 'commander';
 import type { ClassOptions } from '../../grading/gradebook/grade-class.node.js';
@@ -24,6 +24,7 @@ interface GradeFlags extends Partial<ResultPaths> {
   readonly students?: readonly string[];
   readonly notebook?: readonly string[];
   readonly regrade?: boolean;
+  readonly forget?: string;
   readonly workers?: string;
   readonly queue?: string;
 }
@@ -53,10 +54,14 @@ export function addGrade(program: Command): void {
       "adopt this version's results where it would change a final grade; otherwise those stay",
     )
     .option(
+      '--forget <student>',
+      "remove a student's recorded grades whose files are gone, with their marks; --notebook limits it to one notebook",
+    )
+    .option(
       '--out <file>',
       'write one row per student and assignment, as .csv or .json (default: grades.csv)',
     )
-    .option('--totals <file>', 'write a .csv file with one row per student, for Moodle and other platforms')
+    .option('--totals <file>', 'write a .csv file with one row per student and one column per notebook')
     .option(
       '--students <file>',
       "read the roster from a .csv file, with email addresses, groups, or the times in Moodle's grading worksheet; adds to those in course.json, and can be repeated",
@@ -67,7 +72,10 @@ export function addGrade(program: Command): void {
       'read your points, comments and extensions from a .csv file',
       refuseSecondOverrides,
     )
-    .option('--canvas <file>', 'write the totals as a .csv file for Canvas')
+    .option(
+      '--canvas <file>',
+      'write the totals as a .csv file for Canvas, without the students whose total is open',
+    )
     .option(
       '--moodle <file>',
       "write Moodle's grading worksheet, which --students names, with the final grades scaled to its maximum",
@@ -163,6 +171,13 @@ Examples:
 /** Chooses the input and output paths. A course has its own defaults. */
 function resolvePaths(folder: string, flags: GradeFlags) {
   const submitted = join(folder, 'submitted');
+  // A teacher may clear the submissions by deleting their folder.
+  if (
+    ['course.json', 'overrides.marked.json'].every((name) => existsSync(join(folder, name))) &&
+    !existsSync(submitted) &&
+    existsSync(join(folder, 'results'))
+  )
+    mkdirSync(submitted);
   const isCourse = existsSync(join(folder, 'course.json')) && existsSync(submitted);
   const results = join(folder, 'results');
   const inCourse = {
@@ -230,6 +245,7 @@ async function gradeCommand(folder: string, flags: GradeFlags): Promise<void> {
     exclude: [...outputs, ...(feedback ? [feedback] : [])],
     notebooks: flags.notebook,
     regrade: flags.regrade,
+    forget: flags.forget,
     needsWorksheet: moodle !== undefined,
     pictures: (feedback ?? moodleFeedback ?? canvasFeedback) !== undefined,
     onShortage: line.warn,

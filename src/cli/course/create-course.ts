@@ -4,6 +4,7 @@ import { stdout } from 'node:process';
 import { formatQuantity } from '../../figures/core/format-text.js';
 import { createAssignmentSheet } from '../../grading/assignment-sheet.js';
 import { createCourseFiles } from '../../grading/course-template.node.js';
+import { isWorkbookSolution } from '../../grading/handout-cells.node.js';
 import { applyPoints } from '../../grading/release/apply-points.js';
 import { getNotebookName, type ReleaseOptions } from '../../grading/release/create-release.node.js';
 import { findLocalZone } from '../../grading/settings/course-settings.node.js';
@@ -30,7 +31,11 @@ export async function createCourse(
   const files = checkDistinctNames(from.flatMap((path) => listNotebooks(path)));
   const graded = files.flatMap((file): [string, Notebook][] => {
     const name = getNotebookName(file);
-    const notebook = createStudentCopy(readNotebook(file) as Notebook, { name: file, ownCases });
+    const notebook = createStudentCopy(readNotebook(file) as Notebook, {
+      name: file,
+      ownCases,
+      isPublic: isWorkbookSolution,
+    });
     const sheet = createAssignmentSheet(notebook);
     return sheet === null
       ? []

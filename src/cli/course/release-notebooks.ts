@@ -39,6 +39,7 @@ import {
   readParticipants,
 } from './individual-copies.js';
 import { listNotebooks, noAssignments } from './list-notebooks.js';
+import { warnOfOutdatedCode } from './outdated-code.js';
 import { commitCopies, writeFolder, writeZip } from './write-release.js';
 
 interface ReleaseFlags extends ReleaseOptions {
@@ -144,6 +145,7 @@ async function createVerifiedReleases(
     grader.end();
   }
   refuseUnconfirmed(unconfirmed, from, options);
+  for (const [name, release] of releases) await warnOfOutdatedCode(name, release.notebook, release.files);
   return releases;
 }
 

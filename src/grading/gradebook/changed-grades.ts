@@ -254,6 +254,9 @@ export const formatChange = (change: GradeChange): string =>
 export const formatKept = (change: GradeChange): string =>
   `${change.student}, ${change.notebook}, ${formatAssignment(change)}: stays ${change.before}, would be ${change.after}. ${change.cause}`;
 
+export const HOW_TO_FORGET =
+  'To remove one that was recorded by mistake, add --forget with the name, and --notebook.';
+
 export const HOW_TO_REGRADE = 'To adopt the new results, repeat the command with --regrade.';
 
 export const STILL_SHOWN =

@@ -6,38 +6,43 @@ import { groupBy } from '../../util/collections.js';
 import { AnswerCards } from '../marking/answer-cards.js';
 import { css, script } from '../marking/marking-bundle.js';
 import type { PageData } from '../marking/page-data.js';
-import { formatChange, formatKept, HOW_TO_REGRADE, STILL_SHOWN } from './changed-grades.js';
+import { formatChange, formatKept, HOW_TO_FORGET, HOW_TO_REGRADE, STILL_SHOWN } from './changed-grades.js';
+import { renderClassTable } from './class-table.js';
 import { groupVersions, listCountedFiles } from './counted-versions.js';
-import { type CourseGrade, type Gradebook, groupByAssignment } from './gradebook.js';
+import { type CourseGrade, collapseGroups, type Gradebook, groupByAssignment } from './gradebook.js';
+import { listOpenTotals } from './gradebook-csv.js';
 import { renderCode, renderList, renderPage } from './html-page.js';
 import { findSimilarAnswers } from './similar-answers.js';
 
-export interface ClassPageOptions extends Pick<PageData, 'course' | 'run' | 'overrides'> {
+export interface ClassPageOptions extends Pick<PageData, 'course' | 'formerCourse' | 'run' | 'overrides'> {
   /** The full path of the overrides file, if the grader has one. */
   readonly overridesPath: string | undefined;
   /** Returns the URL of a student's feedback page, if it is written. */
   readonly linkStudent: (student: string) => string | undefined;
 }
 
-/** Renders the teacher's page: the changed grades, what awaits the teacher, what was not graded, and the common mistakes. */
-export function renderClassPage(gradebook: Gradebook, options: ClassPageOptions): string {
+/** Renders the teacher's page: the students' totals, the changed grades, what awaits the teacher, what was not graded, and the common mistakes. */
+export function renderClassPage(results: Gradebook, options: ClassPageOptions): string {
+  const gradebook = { ...results, grades: collapseGroups(results) };
   const { grades, students, files } = gradebook;
   const graded = files.filter(({ status }) => status === 'graded').length;
   const cards = new AnswerCards(gradebook, options.linkStudent);
   const marking = cards.render();
-  const isMarkable = cards.items.length > 0;
-  const { course, run, overrides } = options;
+  const openTotals = listOpenTotals(results).length;
+  const { course, formerCourse = course, run, overrides } = options;
   const sections = [
     `<p>${formatQuantity(students.length, 'student')}, ${formatQuantity(graded, 'notebook')} graded.${renderProblemLink(gradebook)}</p>`,
-    isMarkable && renderToolbar(options),
+    renderToolbar(options),
+    renderClassTable(results, options.linkStudent),
     renderChanges(gradebook),
     marking,
     renderKept(gradebook),
+    renderRecalled(gradebook),
     renderProblems(gradebook),
     renderVersions(gradebook),
     renderMistakes(grades),
     renderSimilarAnswers(grades),
-    isMarkable && renderScript({ course, run, overrides, items: cards.items }),
+    renderScript({ course, formerCourse, openTotals, run, overrides, items: cards.items }),
   ];
   return renderPage('Class results', sections.filter(Boolean).join('\n'), {
     answerStyle: gradebook.answerStyle,
@@ -56,6 +61,11 @@ const renderKept = ({ kept }: Gradebook): string =>
   kept.length === 0
     ? ''
     : `<h2>Final grades that stay (${kept.length})</h2>\n<p>New work would be graded differently. ${HOW_TO_REGRADE}</p>\n${renderList(kept.map(formatKept))}`;
+
+const renderRecalled = ({ recalled }: Gradebook): string =>
+  recalled.length === 0
+    ? ''
+    : `<h2>Grades whose files are gone (${recalled.length})</h2>\n<details><summary>These stay as they were recorded. ${HOW_TO_FORGET}</summary>${renderList(recalled)}</details>`;
 
 function renderToolbar({ overrides, overridesPath }: ClassPageOptions): string {
   const name = escapeMarkup(overrides.name);

@@ -51,8 +51,9 @@ export interface FilledWorksheet {
 }
 
 /**
- * Formats Moodle's grading worksheet with the grades filled in. Moodle skips an empty grade, so that stands for one that is
- * not final, or that the teacher entered in Moodle. The other cells stay, because Moodle stores the comments and compares the times.
+ * Formats Moodle's grading worksheet with the grades filled in. A student with an open total has no row. Moodle skips an empty
+ * grade, so that stands for one that the teacher entered there. The feedback columns are left out, because the download has
+ * the comments as plain text, and the upload would store that.
  *
  * @throws ArgumentError if it is not clear which worksheet or notebooks are meant
  */
@@ -63,28 +64,36 @@ export function fillWorksheet(gradebook: Gradebook, warn: Warn): FilledWorksheet
   const notebooks = chooseNotebooks(gradebook, assignment, maximum);
   const changes: Change[] = [];
   const entered: string[] = [];
-  const filled = rows.map((row) => {
+  const open: string[] = [];
+  const titles = header.slice(0, Math.max(columns.id, columns.grade, columns.graded) + 1);
+  const filled = rows.flatMap((row) => {
     const student = assignment.participants.find((one) => one.row === row)?.student.name;
     const { grade, possible, isChanged, isEntered } = compareRow(gradebook, assignment, notebooks, row);
-    if (grade !== null && possible !== maximum)
+    if (grade === null) {
+      if (student !== undefined && possible > 0) open.push(student);
+      return [];
+    }
+    if (possible !== maximum)
       warn(
         `The ${possible} points of ${formatList(notebooks)} are scaled to the maximum of ${maximum} in ${path}.`,
       );
     const before = row.cells[columns.grade] ?? '';
     const graded = formatGradedTime(row.cells[columns.graded] ?? '', assignment.timeZone);
     if (isEntered) entered.push(`${student} (${before}, computed ${grade})`);
-    else if (isChanged && student !== undefined) changes.push({ student, row, before, graded });
+    else if (isChanged && student !== undefined) changes.push({ student, row, before, grade, graded });
     const decimalMark = row.cells[columns.maximum]?.includes(',') ? ',' : '.';
     // Moodle refuses a row with fewer cells than the header.
-    return header.map((_, column) => {
-      if (column === columns.grade)
-        return grade === null || isEntered ? '' : String(grade).replace('.', decimalMark);
+    const cells = titles.map((_, column) => {
+      if (column === columns.grade) return isEntered ? '' : String(grade).replace('.', decimalMark);
       const cell = row.cells[column] ?? '';
       if (column === columns.graded) return graded ?? cell;
-      // Students write the cells before the comments, and Moodle does not read those back.
+      // Students write some of these cells, and Moodle does not read those back.
       return column < columns.graded && cell !== '-' ? escapeFormula(cell) : cell;
     });
+    return [cells];
   });
+  if (open.length > 0)
+    warn(`The filled worksheet leaves out these students, whose total is open: ${open.join('; ')}.`);
   if (entered.length > 0)
     warn(
       `The filled worksheet leaves the grades that were entered in Moodle: ${entered.join('; ')}. Upload it, and do not import the totals, which would replace them. To use a computed grade, clear Moodle's and download the worksheet again.`,
@@ -96,7 +105,7 @@ export function fillWorksheet(gradebook: Gradebook, warn: Warn): FilledWorksheet
       return { student, notebook, points: sumPoints(own), of: sumPossible(own) };
     }),
   );
-  return { text: formatRows([header, ...filled]), exported };
+  return { text: formatRows([titles, ...filled]), exported };
 }
 
 /** Computes a row's grade, and compares it with Moodle's. The teacher entered that one, unless an earlier run exported it. */
@@ -114,11 +123,16 @@ function compareRow(
   const grade = points === null || possible === 0 ? null : scale({ points, of: possible });
   const before = row.cells[worksheet.columns.grade] ?? '';
   const shown = before === '' ? undefined : Number(before.replace(',', '.'));
-  const isChanged = student !== undefined && grade !== null && shown !== grade;
-  const isEntered =
-    isChanged &&
-    shown !== undefined &&
-    !listEarlierSums(gradebook, student, notebooks).some((sum) => scale(sum) === shown);
+  // Moodle rounds a grade to the decimals with which it shows the maximum.
+  const decimals = /[.,](\d+)$/.exec(row.cells[worksheet.columns.maximum] ?? '')?.[1]?.length ?? 0;
+  const exported = (student === undefined ? [] : listEarlierSums(gradebook, student, notebooks))
+    .map(scale)
+    .filter((one) =>
+      [one, Math.round(roundPoints(one * 10 ** decimals)) / 10 ** decimals].some((value) => value === shown),
+    );
+  const isSame = shown === grade || (exported.length > 0 && exported.every((one) => one === grade));
+  const isChanged = student !== undefined && grade !== null && !isSame;
+  const isEntered = isChanged && shown !== undefined && exported.length === 0;
   return { grade, possible, isChanged, isEntered };
 }
 
@@ -166,6 +180,7 @@ interface Change {
   readonly row: WorksheetRow;
   /** Moodle's grade, or ''. */
   readonly before: string;
+  readonly grade: number;
   /** The time of that grade as it is written back. Undefined if it could not be read. */
   readonly graded: string | undefined;
 }
@@ -198,6 +213,10 @@ function reportChanges(
   list(
     'The filled worksheet changes the grades that these students have in Moodle',
     unlocked.filter(({ before }) => before !== ''),
+  );
+  list(
+    'Moodle 5.3 skips a grade of 0. If you use it, enter the 0 of these students in Moodle yourself',
+    unlocked.filter(({ grade }) => grade === 0),
   );
   const unlock = "Unlock the grade or remove its override in Moodle's gradebook before you upload";
   list(

@@ -2,6 +2,7 @@ import { existsSync, readFileSync, statSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { formatAssignment } from '../../assignments/editions/editions.js';
 import { fingerprintFileCell } from '../../jupyter/cell-fingerprint.js';
+import { groupBy } from '../../util/collections.js';
 import { ArgumentError } from '../../util/errors.js';
 import { formatList } from '../../util/format-text.js';
 import { isSameFile } from '../../util/same-file.node.js';
@@ -39,7 +40,8 @@ import {
 } from './changed-grades.js';
 import { listClassRemedies } from './class-remedies.js';
 import { checkWorksheets } from './fill-worksheet.node.js';
-import { createHeirFinder } from './follow-renames.js';
+import { createHeirFinder, followMisfiledWork } from './follow-renames.js';
+import { forgetWork } from './forget-work.node.js';
 import { type FileResult, gradeFiles } from './grade-files.node.js';
 import { GradeInputs } from './grade-inputs.node.js';
 import {
@@ -47,15 +49,21 @@ import {
   type FileReport,
   type Gradebook,
   type GradebookRow,
+  listSources,
   type RecordedTotal,
+  selectOverrides,
+  sumFinal,
+  sumPossible,
 } from './gradebook.js';
 import { GradingLog } from './grading-log.node.js';
 import { Journal } from './journal.node.js';
 import { keepFinalGrades } from './keep-final-grades.js';
 import { LatenessJudge } from './lateness.node.js';
 import { findHandout, type MergeOptions, mayCountElsewhere, mergeGrades } from './merge-grades.node.js';
+import { recallAttempts, recordFiles } from './recorded-files.node.js';
 import { listKeptAssignments, warnOfKeptAssignments } from './retired-assignments.js';
 import { UntimedWork } from './untimed-work.js';
+import { deriveFiles } from './upgrade-record.node.js';
 import { withholdDoubtfulGrade } from './withhold-doubtful.js';
 import { warnOfWorkNotDue, withholdZeros } from './withhold-zeros.node.js';
 import { WorksheetTimes } from './worksheet-times.node.js';
@@ -78,6 +86,8 @@ export interface ClassOptions {
   readonly notebooks?: readonly string[] | undefined;
   /** Whether to adopt this version's results where it would change a final grade. */
   readonly regrade?: boolean | undefined;
+  /** A student or group whose recorded grades are removed, as far as their files are gone. */
+  readonly forget?: string | undefined;
   /** Whether the roster must be a Moodle worksheet that can be filled in. */
   readonly needsWorksheet?: boolean;
   /** Default: `overrides.csv` next to `course.json`, if it exists. */
@@ -90,6 +100,10 @@ export interface ClassOptions {
 }
 
 export interface ClassResults extends Gradebook {
+  /** Identifies the course, whatever its folder is called. Undefined if there is no record. */
+  readonly courseId: string | undefined;
+  /** The names of all its notebooks, whether they were graded or not. */
+  readonly allNotebooks: readonly string[];
   /**
    * Records that the teacher has seen these answers and grades, so that a mark typed from now on is for them. Call it
    * only once the results are written: after a failure or an interrupt, the teacher still reads the previous ones.
@@ -160,6 +174,9 @@ export async function gradeClass(folder: string, options: ClassOptions): Promise
     roster,
     settings: options.deadlines === undefined ? settings : { ...settings, deadlines: options.deadlines },
     earlier: record.history.grades,
+    // Outside a course, one record may serve the downloads of different classes.
+    listRecorded: (present) =>
+      home === undefined ? [] : (record.history.files ?? deriveFiles(record, present)),
     regrade,
     isGiven: createGivenFileTest(home),
     exclude: [
@@ -187,9 +204,16 @@ export async function gradeClass(folder: string, options: ClassOptions): Promise
     warn(`${path} is used instead of ${usual}, whose marks and extensions do not count in this run.`);
   const { selection } = found;
   const isSelected = (notebook: string): boolean => selection?.includes(notebook) ?? true;
-  record.followRenames(createHeirFinder(record.history.grades, found.students));
-  const overrides =
+  record.followRenames(createHeirFinder(record.history.grades, found));
+  const rows =
     path === undefined ? [] : readOverrides(path, { ...found, course, record, isSelected, timeZone, warn });
+  const overrides = followMisfiledWork(rows, found, (row) => record.findMarked(row));
+  if (options.forget !== undefined) {
+    const { files, note } = await forgetWork(options.forget, found, overrides, path);
+    await record.save({ ...record.history, files }, warn);
+    const results = await gradeClass(folder, { ...options, forget: undefined });
+    return { ...results, warnings: [note, ...results.warnings] };
+  }
   const isGraded = ({ name, isIrrelevant }: Student): boolean =>
     !isIrrelevant || overrides.some(({ student, points }) => student === name && points !== undefined);
   const issued = readHandoutCopies(home, found.handouts);
@@ -211,29 +235,33 @@ export async function gradeClass(folder: string, options: ClassOptions): Promise
   if (selection !== undefined) journal.keepCached();
   const earlierCells = new Set(record.history.handoutCells);
   const answered = new Set(notebooks.flatMap(({ assignments }) => assignments.map(({ id }) => id)));
-  const results = await gradeFiles(notebooks, {
-    course,
-    handouts: handouts.map(recordHandout),
-    earlierCells,
-    sources: handouts.filter(
-      ({ name, assignments }) => isSelected(name) && assignments.some(({ id }) => answered.has(id)),
-    ),
-    warn,
-    ownCases,
-    listMembers: (file) =>
-      survey.students.flatMap(({ name, uploads }) =>
-        uploads.flatMap(({ group, files }) =>
-          group !== undefined && files.includes(file) ? [name, group] : [],
-        ),
+  const results = await gradeFiles(
+    notebooks.filter(({ recorded }) => !recorded),
+    {
+      course,
+      handouts: handouts.map(recordHandout),
+      earlierCells,
+      sources: handouts.filter(
+        ({ name, assignments }) => isSelected(name) && assignments.some(({ id }) => answered.has(id)),
       ),
-    matchCopy: createCopyMatcher(issued, course, survey.students, warn),
-    pictures: options.pictures ?? false,
-    workers: options.workers,
-    onShortage: options.onShortage ?? warn,
-    grader: options.grader,
-    journal,
-    onProgress: options.onProgress,
-  });
+      warn,
+      ownCases,
+      listMembers: (file) =>
+        survey.students.flatMap(({ name, uploads }) =>
+          uploads.flatMap(({ group, files }) =>
+            group !== undefined && files.includes(file) ? [name, group] : [],
+          ),
+        ),
+      matchCopy: createCopyMatcher(issued, course, survey.students, warn),
+      pictures: options.pictures ?? false,
+      workers: options.workers,
+      onShortage: options.onShortage ?? warn,
+      grader: options.grader,
+      journal,
+      onProgress: options.onProgress,
+    },
+  );
+  for (const file of notebooks) if (file.recorded) results.set(file, recallAttempts(file, found.origins));
   const moodle =
     roster?.worksheets.map((worksheet) => linkWorksheet(worksheet, survey.students, timeZone, warn)) ?? [];
   const times = new WorksheetTimes(record.history.worksheetTimes, moodle, timeZone);
@@ -254,7 +282,20 @@ export async function gradeClass(folder: string, options: ClassOptions): Promise
     isSelected,
     hasPassed,
   });
-  const rules = { deadlines, timeZone, onTime, moodle, times, recordPath, log, untimed, isSelected, warn };
+  const byName = new Map(survey.students.map((student) => [student.name, student]));
+  const rules = {
+    deadlines,
+    timeZone,
+    onTime,
+    moodle,
+    times,
+    recordPath,
+    log,
+    untimed,
+    isSelected,
+    byName,
+    warn,
+  };
   const written = new Set(
     listAssignments(course).flatMap(({ id, rubric }) => (rubric === undefined ? [] : id)),
   );
@@ -267,7 +308,6 @@ export async function gradeClass(folder: string, options: ClassOptions): Promise
     earlier: handouts.length > 0 ? earlier : [],
   };
   const listKept = (student: Student<Submission>) => listKeptAssignments(student, records);
-  const byName = new Map(survey.students.map((student) => [student.name, student]));
   const judge = new LatenessJudge(rules);
   const context = { ...rules, judge, overrides };
   const merged = mergeGrades(survey, results, { ...context, course, listKept, record, written });
@@ -278,10 +318,16 @@ export async function gradeClass(folder: string, options: ClassOptions): Promise
   });
   const checks = home === undefined ? new Map<string, string>() : await fingerprintOwnChecks(home);
   const inputs = new GradeInputs({ ...context, ownCases, checks, students: byName, record });
-  const { grades, kept } = keepFinalGrades(computed, indexGrades(earlier), {
+  const { grades: settled, kept } = keepFinalGrades(computed, indexGrades(earlier), {
     ...{ deadlines, inputs, regrade },
     withholdDoubtful: (grade) => withholdDoubtfulGrade(grade, byName.get(grade.student)),
   });
+  const quietJudge = judge.copyQuietly();
+  quietJudge.rememberExtensions();
+  const grades = settled.map((grade) => ({
+    ...grade,
+    ...quietJudge.describeDeadline(grade, selectOverrides(overrides, byName.get(grade.student) as Student)),
+  }));
   warnOfWorkNotDue(grades, deadlines, warn);
   warnOfKeptAssignments(grades, survey.handouts, warn);
   const files = reportFiles(found, results, { course, listKept, isWanted, warn });
@@ -305,6 +351,9 @@ export async function gradeClass(folder: string, options: ClassOptions): Promise
     grades,
     changes,
     kept,
+    recalled: listRecalled(grades, found),
+    allNotebooks: survey.handouts.map(({ name }) => name),
+    courseId: recordPath && record.id,
     files,
     overrides,
     selection,
@@ -317,7 +366,8 @@ export async function gradeClass(folder: string, options: ClassOptions): Promise
     warnings: [...warnings],
     recordAnswers(onWarning, exported = []) {
       const all = new Map([...totals, ...exported].map((total) => [JSON.stringify(total), total]));
-      const history = { grades: recorded, totals: [...all.values()], handoutCells };
+      const files = home === undefined ? undefined : recordFiles(found.students, found, results, grades);
+      const history = { files, grades: recorded, totals: [...all.values()], handoutCells };
       return record.save({ ...history, worksheetTimes: times.list(), runs: log.list() }, onWarning);
     },
   };
@@ -326,6 +376,17 @@ export async function gradeClass(folder: string, options: ClassOptions): Promise
 function readResults(out: string | undefined): RecordedGrade[] {
   const hasResults = out !== undefined && statSync(out, { throwIfNoEntry: false })?.isFile();
   return hasResults ? parseEarlierGrades(readFileSync(out, 'utf8')) : [];
+}
+
+function listRecalled(grades: readonly GradebookRow[], { files }: ClassSurvey): string[] {
+  const gone = new Set(files.flatMap(({ path, recorded }) => (recorded ? path : [])));
+  const sheets = groupBy(grades, ({ student, notebook }) => `${student}, ${notebook}`);
+  return [...sheets].flatMap(([title, own]) => {
+    const paths = [...new Set(own.flatMap(listSources))].filter((path) => gone.has(path));
+    return paths.length === 0
+      ? []
+      : `${title}: ${sumFinal(own) ?? 'open'} of ${sumPossible(own)}, from ${formatList(paths)}.`;
+  });
 }
 
 function nameGroups(grades: readonly GradebookRow[], { students }: ClassSurvey): GradebookRow[] {
@@ -389,6 +450,8 @@ function reportFiles(
         ? ''
         : ` To count ${formatList(retired.map(({ id }) => `#${id}`))} for this student, enter the points in the overrides.`;
     if (lost.length > 0) warn(`${file.path} is graded in part. ${reason}${remedy}`);
+    if (file.recorded)
+      return ['graded', 'It is no longer among the submissions, so its recorded grades count.'];
     return ['graded', describeUnplacedCells(result[0]?.review?.unplacedCells ?? [])];
   };
   return files.map((file) => {

@@ -1,6 +1,6 @@
 import { csvFormatRows } from 'd3-dsv';
 import { getLastingName, isReused } from '../../assignments/editions/editions.js';
-import { groupBy } from '../../util/collections.js';
+import { distinct, groupBy } from '../../util/collections.js';
 import { escapeFormula } from '../settings/override-rows.js';
 import {
   type CourseGrade,
@@ -100,9 +100,11 @@ export function formatTotalsCsv({ grades, students, handouts }: Results): string
 /**
  * Formats the totals for Canvas. It requires these five columns in this order, identifies students by id or else by
  * login, and creates an assignment for each new column, with the maximum points from the second row.
+ * An empty cell would erase a grade, so a student with an open total has no row.
  */
 export function formatCanvasCsv({ grades, students, handouts }: Results): string {
   const byStudent = groupBy(grades, ({ student }) => student);
+  const open = listOpenTotals({ grades, handouts });
   return formatRows([
     [
       'Student',
@@ -113,27 +115,37 @@ export function formatCanvasCsv({ grades, students, handouts }: Results): string
       ...handouts.map(({ name }) => escapeFormula(name)),
     ],
     ['Points Possible', '', '', '', '', ...handouts.map(({ name }) => findPossible(grades, name))],
-    ...students.map((student) => {
-      const { name, entry, uploads } = student;
-      const id =
-        entry?.canvasId ??
-        uploads.find(({ origin }) => origin.platform === 'Canvas' && /^\d+$/.test(origin.id ?? ''))?.origin
-          .id;
-      // Without logins on the roster, the teacher names the folders after them.
-      const known =
-        id === undefined
-          ? ['', '', escapeLogin(entry?.login ?? student.formerNames?.[0] ?? name)]
-          : [escapeLogin(id), '', ''];
-      const own = byStudent.get(name) ?? [];
-      return [
-        escapeFormula(name),
-        ...known,
-        '',
-        ...handouts.map((one) => sumColumn(selectNotebook(own, one.name)) ?? ''),
-      ];
-    }),
+    ...students
+      .filter(({ name }) => !open.includes(name))
+      .map((student) => {
+        const { name, entry, uploads } = student;
+        const id =
+          entry?.canvasId ??
+          uploads.find(({ origin }) => origin.platform === 'Canvas' && /^\d+$/.test(origin.id ?? ''))?.origin
+            .id;
+        // Without logins on the roster, the teacher names the folders after them.
+        const known =
+          id === undefined
+            ? ['', '', escapeLogin(entry?.login ?? (entry && student.formerNames?.[0]) ?? name)]
+            : [escapeLogin(id), '', ''];
+        const own = byStudent.get(name) ?? [];
+        return [
+          escapeFormula(name),
+          ...known,
+          '',
+          ...handouts.map((one) => sumColumn(selectNotebook(own, one.name)) ?? ''),
+        ];
+      }),
   ]);
 }
+
+/** Lists the students who lack a final total for one of the notebooks. */
+export const listOpenTotals = ({ grades, handouts }: Omit<Results, 'students'>): string[] =>
+  distinct(
+    grades
+      .filter((grade) => !isFinal(grade) && handouts.some(({ name }) => name === grade.notebook))
+      .map(({ student }) => student),
+  );
 
 /** Formats what became of each file. */
 export const formatFilesCsv = ({ files }: Gradebook): string =>
@@ -152,7 +164,7 @@ const selectNotebook = (grades: readonly CourseGrade[], notebook: string): Cours
   grades.filter((grade) => grade.notebook === notebook);
 
 /** A notebook whose assignments are all optional has no grades for a student who did not hand it in. */
-const sumColumn = (grades: readonly CourseGrade[]): number | null =>
+export const sumColumn = (grades: readonly CourseGrade[]): number | null =>
   grades.length === 0 ? 0 : sumFinal(grades);
 
 /** Keeps logins such as `+49123` and `@ada`, which platforms match exactly. A spreadsheet computes nothing from them. */

@@ -1,5 +1,5 @@
 import { formatAssignment, hasMoved } from '../../assignments/editions/editions.js';
-import { groupBy } from '../../util/collections.js';
+import { distinct, groupBy } from '../../util/collections.js';
 import type { Grade } from '../grade.js';
 import { differInLateness, type Review } from '../marking/review.js';
 import { formatOverrideRow, formatRowKey, type Override, type RowTarget } from '../settings/override-rows.js';
@@ -43,6 +43,12 @@ export interface GradebookRow extends CourseGrade, Pick<Grade, 'trials'> {
   readonly review?: Review;
   /** The mark or the automatic points, if the late penalty has changed them. */
   readonly pointsBeforePenalty?: number;
+  /** The question as the student's copy has it. Unlike the teacher's notebook, that holds nothing unreleased. */
+  readonly question?: string | undefined;
+  /** The student's deadline and the rate of the penalty, in words, if the answer is late. */
+  readonly lateRule?: string;
+  /** Set while the student's deadline may be ahead, so that the feedback must not reveal a hidden check. */
+  readonly isBeforeDeadline?: true;
 }
 
 export type Lateness = Pick<CourseGrade, 'late' | 'lateUnknown'>;
@@ -97,6 +103,8 @@ export interface Gradebook {
   readonly changes: readonly GradeChange[];
   /** The final grades that stay, with what they would be if they were graded again. */
   readonly kept: readonly GradeChange[];
+  /** A line for each student's notebook whose grades are from the record, because their file is gone. */
+  readonly recalled: readonly string[];
   /** The totals that earlier runs have put into a worksheet, and that Moodle may therefore show. */
   readonly exportedTotals: readonly RecordedTotal[];
   /** The settings that would make open grades final for the whole class. */
@@ -104,9 +112,21 @@ export interface Gradebook {
   readonly warnings: readonly string[];
   /** The style sheet of the answers that `renderAnswers` has typeset. */
   readonly answerStyle?: string;
+  /** The HTML of each question, by its text. `renderAnswers` supplies it. */
+  readonly questions?: ReadonlyMap<string, string | undefined>;
   /** Turns a teacher's text into HTML, with its formulas typeset. `renderAnswers` supplies it. */
   readonly typeset?: (text: string) => string;
 }
+
+/** Lists the paths of the files that a grade rests on. */
+export const listSources = ({ file, review }: GradebookRow): string[] =>
+  distinct(
+    [file ?? [], [...(review?.versions ?? []), ...(review?.unplaced ?? [])].map((one) => one.file)].flat(),
+  );
+
+/** Whether a check has found an answer wrong. The teacher may still give it partial credit. */
+export const isWrongCode = ({ verdict, of }: Pick<CourseGrade, 'verdict' | 'of'>): boolean =>
+  of > 0 && ['wrong', 'known mistake', 'wrong shape'].includes(verdict);
 
 /** Whether the teacher has to give an answer its points. */
 export const awaitsMark = ({ verdict, ungraded }: CourseGrade): boolean =>
@@ -210,6 +230,6 @@ export const compareNames = new Intl.Collator('en', { numeric: true }).compare;
 
 /** Removes what only the grader and its pages need. */
 export function toCourseGrade(row: GradebookRow): CourseGrade {
-  const { review: _, pointsBeforePenalty: __, trials: ___, ...grade } = row;
+  const { review, pointsBeforePenalty, trials, question, lateRule, isBeforeDeadline, ...grade } = row;
   return grade;
 }

@@ -5,7 +5,7 @@ import { joinLines, toRecord } from '../../jupyter/parse-ipynb.js';
 import { describeVerdict, renderMessage } from '../../notebook/display-feedback.js';
 import type { Fields } from '../../util/argument-checks.js';
 import type { AnswerVersion, ShownCell } from '../marking/review.js';
-import type { CourseGrade } from './gradebook.js';
+import type { CourseGrade, Gradebook } from './gradebook.js';
 
 export interface PageOptions {
   /** The style sheet of typeset answers. */
@@ -44,6 +44,9 @@ img { max-width: 100%; }
 .beside figure { flex: 1 0 20em; margin: 0; min-width: 0; }
 pre { background: #f7f7f7; padding: .6em; white-space: pre-wrap; font-size: 13px; }
 pre.output { background: none; }
+.numbered { counter-reset: line; }
+.numbered > span::before { counter-increment: line; content: counter(line); display: inline-block; width: 2em; margin-right: 1em; text-align: right; color: #57606a; }
+.question { background: #f2f4f7; }
 .text { white-space: pre-wrap; }
 .pending { border-left: 6px solid #b45f00; padding: .1em 1em; margin: 1em 0; }
 .note { background: #eef3fa; padding: .6em 1em; white-space: pre-wrap; }
@@ -77,6 +80,18 @@ export const renderGrade = ({
 }: Pick<CourseGrade, 'verdict' | 'points' | 'of' | 'message' | 'mistake' | 'html'>): string =>
   html ??
   `<p><strong>${describeVerdict(verdict, points)}</strong> (${points} of ${of} points). ${renderMessage(message, mistake)}</p>`;
+
+export const renderQuestion = (text: string | undefined, questions: Gradebook['questions']): string =>
+  text === undefined
+    ? ''
+    : `<div class="question answer">${questions?.get(text) ?? `<p class="text">${escapeMarkup(text)}</p>`}</div>\n`;
+
+/** Renders code with the numbers of its lines, to which a syntax error refers. */
+export const renderNumberedCode = (source: string): string =>
+  `<pre class="numbered">${source
+    .split(/\r?\n/)
+    .map((line) => `<span>${escapeMarkup(line)}</span>`)
+    .join('\n')}</pre>`;
 
 export const renderCode = (source: string): string => `<pre>${escapeMarkup(source)}</pre>`;
 

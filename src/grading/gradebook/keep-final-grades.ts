@@ -104,7 +104,7 @@ function restoreGrade(
   if (!awaitsMark(grade) && points === (deadlines ? applyLatePenalty(deadlines, late, earned) : earned))
     return { ...restored, ...addPenalty(earned) };
 
-  const { html, mistake, hidden, suggestion, retry, review, ...plain } = restored;
+  const { html, mistake, suggestion, retry, review, ...plain } = restored;
   const share = computeShare(deadlines, late) || 100;
   const today = awaitsMark(grade)
     ? 'leave it to your teacher'

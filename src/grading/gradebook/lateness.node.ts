@@ -1,3 +1,4 @@
+import { formatQuantity } from '../../figures/core/format-text.js';
 import { distinct } from '../../util/collections.js';
 import { fingerprint } from '../marking/fingerprint.node.js';
 import {
@@ -18,6 +19,7 @@ import {
   type Submission,
   type SubmittedFile,
 } from '../submissions/find-submissions.node.js';
+import type { Student } from '../submissions/identify-students.node.js';
 import type { MoodleAssignment, Participant } from '../submissions/moodle-assignments.node.js';
 import type { WorksheetRow } from '../submissions/moodle-worksheet.node.js';
 import {
@@ -45,6 +47,7 @@ export interface LatenessRules {
   readonly recordPath: string | undefined;
   readonly log: GradingLog;
   readonly untimed: UntimedWork;
+  readonly byName: ReadonlyMap<string, Student<Submission>>;
   /** Whether a notebook is graded in this run. */
   readonly isSelected: (notebook: string) => boolean;
   readonly warn: Warn;
@@ -130,12 +133,65 @@ export class LatenessJudge {
     const judge = row === undefined ? this : this.copyQuietly();
     const deadline = { due, until: due, ...judge.findDeadline(student, notebook, overrides) };
     const sheet = { student, notebook, own, deadline };
+    const upgraded = file.recorded?.upgrade && this.countUpgradedDays(file, deadline, attempt?.late);
+    if (upgraded !== undefined) return { late: row?.daysLate ?? upgraded };
     const { late, problems } =
       row === undefined ? this.judgeByEvidence(sheet, version) : judge.judgeByRow(sheet, version, row);
     if (problems.length === 0) return { late };
     if (deadlines.lostPerDay > 0) return { late, lateUnknown: problems.join(' ') };
     this.rules.warn(`${file.path} has no late penalty, and its days late are unknown. ${problems.join(' ')}`);
     return {};
+  }
+
+  /** A file that only an earlier release has seen keeps its recorded days late, unless its time now gives fewer. */
+  private countUpgradedDays(
+    { recorded }: Submission,
+    { until }: Deadline,
+    late: number | undefined,
+  ): number | undefined {
+    const text = recorded?.upgrade?.time;
+    const time = text && collectProblem([], () => parseLocalizedTime(text, 'The time', this.rules.timeZone));
+    return time ? Math.min(late ?? Infinity, this.countDays(until, time).most) : late;
+  }
+
+  /** Notes the extensions in this run's worksheets, for the runs that lack them. */
+  rememberExtensions(): void {
+    for (const listing of this.listings) {
+      const own = listing.assignment.mainNotebooks.flatMap((notebook) => {
+        const deadline = this.readMoodleDeadlines(notebook).get(listing.row);
+        const due = this.rules.deadlines?.due.get(notebook) ?? new Date(0);
+        return deadline && (deadline.doubt || deadline.until > due) ? { notebook, ...deadline } : [];
+      });
+      const extensions = own.map(({ notebook, until }) => [
+        notebook,
+        formatLocalTime(until, this.rules.timeZone),
+      ]);
+      this.rules.times.noteExtensions(
+        listing,
+        own.some(({ doubt }) => doubt) ? undefined : Object.fromEntries(extensions),
+      );
+    }
+  }
+
+  /** Returns what a feedback page must know about the student's deadline. */
+  describeDeadline(
+    { student, notebook, late, hidden }: GradebookRow,
+    overrides: readonly Override[],
+  ): Pick<GradebookRow, 'lateRule' | 'isBeforeDeadline'> {
+    const { deadlines, timeZone } = this.rules;
+    const deadline = late || hidden ? this.findDeadline(student, notebook, overrides) : undefined;
+    if (deadline === undefined) return {};
+    const isOpen =
+      this.isAhead(student, notebook, overrides) || this.explainOpenDeadline(student, notebook, overrides);
+    const { freeDays = 0, lostPerDay = 0 } = deadlines ?? {};
+    const until = formatLocalTime(deadline.until, timeZone).slice(0, 16).replace('T', ' ');
+    const days = freeDays > 0 ? `After ${formatQuantity(freeDays, 'free day')}, each day` : 'Each day late';
+    const rate =
+      lostPerDay > 0 ? ` ${days} costs ${Number((100 * lostPerDay).toFixed(2))}% of the points.` : '';
+    return {
+      ...(hidden && isOpen && { isBeforeDeadline: true }),
+      ...(late && { lateRule: `Your deadline was ${until}${timeZone ? ` (${timeZone})` : ''}.${rate}` }),
+    };
   }
 
   /** Returns a judge that never warns, and whose assumptions this one does not report. */
@@ -177,7 +233,7 @@ export class LatenessJudge {
     const times = file && [
       stamp && (this.findStampedTime(student, log.findVersion(student, file), stamp, own) ?? stamp.text),
       ...listings.flatMap((listing) => this.findTime(listing, file) ?? []),
-      ...(listings.length === 0 ? [this.rules.times.findUnlisted(file)?.text ?? []].flat() : []),
+      ...(listings.length === 0 ? [this.rules.times.findUnlisted(file)?.time ?? []].flat() : []),
     ];
     const settings = [deadlines.freeDays, deadlines.lostPerDay, onTime.includes(notebook)];
     return fingerprint([formatLocalTime(deadline.until, timeZone), settings, times, late]);
@@ -298,22 +354,16 @@ export class LatenessJudge {
     notebook: string,
     overrides: readonly Override[],
   ): Deadline | undefined {
-    const { deadlines, moodle, warn } = this.rules;
+    const { deadlines } = this.rules;
     const due = deadlines?.due.get(notebook);
     const extension = findDecidingRow(overrides, notebook, 'extension')?.extension;
     if (extension instanceof Date) return { until: extension };
     if (extension !== undefined) return due && { until: addDays(due, extension, this.rules.timeZone) };
-    const byRow =
-      this.moodleDeadlines.get(notebook) ??
-      new Map(
-        moodle
-          .filter(({ mainNotebooks }) => mainNotebooks.includes(notebook))
-          .flatMap((assignment) => [...readMoodleDeadlines(assignment, due, warn)]),
-      );
-    this.moodleDeadlines.set(notebook, byRow);
-    const own = this.listings
+    const byRow = this.readMoodleDeadlines(notebook);
+    const listed = this.listings
       .filter((one) => one.student.name === student)
       .flatMap(({ row }) => byRow.get(row) ?? []);
+    const own = listed.length > 0 ? listed : this.recallExtensions(student, notebook);
     if (own.length === 0) return due && { until: due };
     return {
       until: own.reduce(
@@ -324,17 +374,37 @@ export class LatenessJudge {
     };
   }
 
+  private readMoodleDeadlines(notebook: string): ReadonlyMap<WorksheetRow, Deadline> {
+    const { deadlines, moodle, warn } = this.rules;
+    const byRow =
+      this.moodleDeadlines.get(notebook) ??
+      new Map(
+        moodle
+          .filter(({ mainNotebooks }) => mainNotebooks.includes(notebook))
+          .flatMap((assignment) => [...readMoodleDeadlines(assignment, deadlines?.due.get(notebook), warn)]),
+      );
+    this.moodleDeadlines.set(notebook, byRow);
+    return byRow;
+  }
+
+  private recallExtensions(student: string, notebook: string): Deadline[] {
+    const { byName, times, timeZone } = this.rules;
+    return listWork(byName.get(student)?.uploads ?? []).flatMap((file) => {
+      const remembered = times.findUnlisted(file);
+      const text = remembered?.isCertain ? remembered.extensions?.[notebook] : undefined;
+      const until =
+        text && collectProblem([], () => parseTime(text, 'The extension', { timeZone, warn: () => {} }));
+      return until ? { until } : [];
+    });
+  }
+
   /** Judges a version by the best record of when it was handed in. */
   private judgeByEvidence(sheet: Sheet, version: Version): Judgement {
-    const { student, own, deadline } = sheet;
+    const { student, own } = sheet;
     const { file } = version;
     const listings = this.findListings(student, file);
-    if (listings.length === 0 && this.rules.times.wasListed(file)) {
-      const remembered = this.rules.times.findUnlisted(file)?.time;
-      // Only the worksheet has the extensions, so a late file cannot be judged without it.
-      const isOnTime = remembered !== undefined && this.countDays(deadline.until, remembered).most === 0;
-      return { late: 0, evidence: 'worksheet', problems: isOnTime ? [] : [MISSING_WORKSHEET] };
-    }
+    if (listings.length === 0 && this.rules.times.wasListed(file))
+      return this.judgeByRememberedTime(sheet, version);
     const stamp = this.findStamp(file, own);
     const isByWorksheet =
       listings.some((one) => this.findTime(one, file) !== undefined) ||
@@ -343,6 +413,22 @@ export class LatenessJudge {
       return stamp ? this.judgeByTimestamp(sheet, version, stamp) : this.judgeWithoutTime(sheet, version);
     const problems: string[] = [];
     const late = this.countDaysByWorksheet(sheet, version, listings, problems);
+    return { late, evidence: 'worksheet', problems };
+  }
+
+  private judgeByRememberedTime({ student, own, deadline }: Sheet, version: Version): Judgement {
+    const { times, log } = this.rules;
+    const remembered = times.findUnlisted(version.file);
+    if (!remembered?.isCertain || this.isInFuture(remembered.instant)) {
+      const isOnTime =
+        remembered !== undefined && this.countDays(deadline.until, remembered.instant).most === 0;
+      return { late: 0, evidence: 'worksheet', problems: isOnTime ? [] : [MISSING_WORKSHEET] };
+    }
+    const first = times
+      .listLostFiles(remembered.participant, own, remembered.time)
+      .find(({ checksum }) => log.cameWith(student, version, checksum, own));
+    const problems: string[] = [];
+    const late = this.countLeastDaysLate(deadline, first?.time ?? remembered.instant, problems);
     return { late, evidence: 'worksheet', problems };
   }
 
@@ -436,7 +522,7 @@ export class LatenessJudge {
     else if (least === late && (current.row.isLate ? time <= due : late > 0))
       this.notices.addDisputed(subject);
     if (listings.some((one) => times.isAheadOfFiles(one))) this.notices.outdatedDownload.add(student);
-    const lost = least > 0 ? times.listLostFiles(listing, submitted) : [];
+    const lost = least > 0 ? times.listLostFiles(listing.row.id, listWork(listing.uploads), submitted) : [];
     if (lost.length > 0) this.notices.replacedDownload.add(student);
     const first = lost.find(({ checksum }) => log.cameWith(student, version, checksum, own));
     return first === undefined ? least : this.countLeastDaysLate(deadline, first.time, problems);

@@ -1,4 +1,4 @@
-import { escapeMarkup } from '../../figures/core/format-text.js';
+import { escapeMarkup, formatQuantity } from '../../figures/core/format-text.js';
 import { enableMath } from '../../jupyter/html-bundle.js';
 import { renderMessage } from '../../notebook/display-feedback.js';
 import { groupBy } from '../../util/collections.js';
@@ -12,10 +12,18 @@ import {
   type GradebookRow,
   isFinal,
   isPending,
+  listSources,
   sumPoints,
   sumPossible,
 } from './gradebook.js';
-import { renderGrade, renderList, renderPage, renderVersion } from './html-page.js';
+import {
+  renderGrade,
+  renderList,
+  renderNumberedCode,
+  renderPage,
+  renderQuestion,
+  renderVersion,
+} from './html-page.js';
 
 /** Leaves room for a suffix in the 255 bytes that file systems allow, at up to four bytes per character. */
 const MAX_NAME = 60;
@@ -43,7 +51,7 @@ export function nameStudentPages({ students }: Pick<Gradebook, 'students'>): Map
 /** Renders a student's feedback page. */
 export function renderStudentPage(
   student: string,
-  gradebook: Pick<Gradebook, 'grades' | 'overrides' | 'files' | 'answerStyle' | 'typeset'>,
+  gradebook: Pick<Gradebook, 'grades' | 'overrides' | 'files' | 'answerStyle' | 'typeset' | 'questions'>,
 ): string {
   const grades = gradebook.grades.filter((grade) => grade.student === student);
   const names = new Set([student, ...grades.map(({ group }) => group)]);
@@ -52,29 +60,45 @@ export function renderStudentPage(
   const ownFiles = gradebook.files.filter((file) => names.has(file.student));
   const renderComments = (rows: readonly Override[]): string =>
     rows.map(({ comment }) => renderComment(comment)).join('');
-  const sections = [...byNotebook].map(
-    ([notebook, own]) =>
-      `<h2>${escapeMarkup(notebook)}</h2>\n${renderComments(general.filter((row) => row.notebook === notebook))}${own
-        .filter(hasFeedback)
-        .map((grade) => renderAnswer(grade, own, ownFiles))
-        .join('\n')}`,
-  );
-  const open = sumPossible(grades.filter((grade) => isPending(grade) && !grade.notDue));
-  const counted = grades.filter(({ notDue }) => !notDue);
-  const total = `${sumPoints(counted)} of ${sumPossible(counted)} points`;
-  const summary = counted.some(isPending)
-    ? `${total} so far. Answers worth ${open} more await your teacher.`
-    : `${total}.`;
+  const sections = [...byNotebook].map(([notebook, own]) => {
+    const comments = renderComments(general.filter((row) => row.notebook === notebook));
+    const [first] = own as [GradebookRow];
+    const isAbsent = own.every(
+      (one) => one.verdict === 'missing' && isFinal(one) && !one.comment && one.message === first.message,
+    );
+    const answers = isAbsent
+      ? [`<p>${renderMessage(first.message)}</p>`]
+      : own.filter(hasFeedback).map((grade) => renderAnswer(grade, own, ownFiles, gradebook.questions));
+    const rule = own.find(({ lateRule }) => lateRule)?.lateRule;
+    const subtotal = own.some(({ of }) => of > 0)
+      ? `<p class="subtotal">${summarize(own)}${rule ? ` ${escapeMarkup(rule)}` : ''}</p>\n`
+      : '';
+    return `<h2>${escapeMarkup(notebook)}</h2>\n${subtotal}${comments}${answers.join('\n')}`;
+  });
   const comments = renderComments(general.filter(({ notebook }) => !byNotebook.has(notebook as string)));
-  const files = renderUngradedFiles(ownFiles);
-  return renderPage(
-    student,
-    `<p>${counted.length === 0 && grades.length > 0 ? 'Nothing is due yet.' : summary}</p>\n${files}${comments}${sections.join('\n')}`,
-    {
-      answerStyle: gradebook.answerStyle,
-      typeset: gradebook.typeset,
-    },
-  );
+  const marked = new Set(grades.filter(({ verdict }) => verdict === 'set by teacher').flatMap(listSources));
+  const files = renderUngradedFiles(ownFiles.filter(({ path }) => !marked.has(path)));
+  return renderPage(student, `<p>${summarize(grades)}</p>\n${files}${comments}${sections.join('\n')}`, {
+    answerStyle: gradebook.answerStyle,
+    typeset: gradebook.typeset,
+  });
+}
+
+function summarize(grades: readonly GradebookRow[]): string {
+  const counted = grades.filter(({ notDue }) => !notDue);
+  if (counted.length === 0 && grades.length > 0) return 'Nothing is due yet.';
+  const total = `${sumPoints(counted)} of ${sumPossible(counted)} points`;
+  const open = counted.filter(isPending);
+  return open.length > 0
+    ? `${total} so far. Answers worth ${sumPossible(open)} more await your teacher.`
+    : `${total}.`;
+}
+
+/** A student who can still hand in another version must not learn what a hidden check tests. */
+function withholdHiddenCheck(grade: GradebookRow): GradebookRow {
+  const { html: _, mistake: __, ...rest } = grade;
+  const message = 'The automatic feedback is about a hidden check, so it is withheld until your deadline.';
+  return grade.isBeforeDeadline ? { ...rest, message } : grade;
 }
 
 /** Nothing needs to be said about an optional exercise that the student left alone. */
@@ -94,13 +118,15 @@ function renderAnswer(
   grade: GradebookRow,
   all: readonly GradebookRow[],
   files: readonly FileReport[],
+  questions: Gradebook['questions'],
 ): string {
-  const { id, comment } = grade;
+  const { id, comment, answer, verdict } = grade;
   // An earlier copy may use a number for another assignment than the handout does.
   const isAmbiguous = all.some((other) => other.assignment === grade.assignment && other.id !== id);
   const assignment = isAmbiguous ? `${grade.assignment} (${id})` : grade.assignment;
   const heading = assignment === '' ? '' : `<h3>Assignment ${escapeMarkup(assignment)}</h3>\n`;
-  return `${heading}${renderFeedback(grade)}${renderCounted(grade, files)}${renderLateness(grade)}${renderComment(comment)}${renderWrittenAnswer(grade)}`;
+  const code = answer === undefined || verdict === 'not started' ? '' : renderNumberedCode(answer);
+  return `${heading}${renderQuestion(grade.question, questions)}${code}${renderFeedback(withholdHiddenCheck(grade))}${renderCounted(grade, files)}${renderLateness(grade)}${renderComment(comment)}${renderWrittenAnswer(grade)}`;
 }
 
 /** Shows the points before the late penalty, which `renderLateness` then deducts. */
@@ -160,5 +186,5 @@ function renderLateness(grade: GradebookRow): string {
     return '\n<p class="pending">The points are not final: your teacher has yet to enter when you handed this in.</p>';
   if (late === 0) return '';
   const days = formatLateness(late);
-  return `\n<p>${awaitsMark(grade) ? days : `${days}: ${points} points after the penalty`}.</p>`;
+  return `\n<p>${grade.pointsBeforePenalty === undefined ? days : `${days}: ${formatQuantity(points, 'point')} after the penalty`}.</p>`;
 }

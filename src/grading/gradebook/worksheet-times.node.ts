@@ -1,4 +1,5 @@
 /* A worksheet has only the time of a student's last upload, so each file keeps the time with which it was first seen. */
+import { isDeepStrictEqual } from 'node:util';
 import { distinct, groupBy } from '../../util/collections.js';
 import { collectProblem } from '../settings/read-text.node.js';
 import { parseLocalizedTime } from '../settings/translate-time.node.js';
@@ -18,6 +19,8 @@ export interface WorksheetTime {
   /** The download in which the file was first seen. */
   readonly download: string;
   readonly checksum: string;
+  /** The student's deadlines in Moodle that are later than the course's, by notebook. Absent if they are unknown. */
+  readonly extensions?: Readonly<Record<string, string>> | undefined;
 }
 
 /** The times of the files in Moodle's downloads, from earlier runs and from the present worksheets. */
@@ -59,16 +62,34 @@ export class WorksheetTimes {
     return this.listFolderEntries(file).length > 0;
   }
 
-  /** Finds the remembered time of a file that no worksheet of this run lists. */
-  findUnlisted(file: Submission): { readonly text: string; readonly time: Date } | undefined {
+  /**
+   * Finds the remembered time of a file that no worksheet of this run lists. It is not certain if Moodle's extensions are unknown,
+   * or the time may be that of another upload.
+   */
+  findUnlisted(
+    file: Submission,
+  ): (WorksheetTime & { readonly instant: Date; readonly isCertain: boolean }) | undefined {
+    const entries = this.listFolderEntries(file);
     // A group's folder has the same name every week, so its file may have the times of several. Only the latest is safe.
-    const times = this.listFolderEntries(file)
+    const own = entries
       .filter(({ checksum }) => checksum === getChecksum(file))
-      .flatMap(({ time: text }) => {
-        const time = this.parse(text);
-        return time === undefined ? [] : { text, time };
+      .flatMap((entry) => {
+        const instant = this.parse(entry.time);
+        return instant === undefined ? [] : { ...entry, instant };
       });
-    return times.sort((a, b) => a.time.getTime() - b.time.getTime()).at(-1);
+    const latest = own.sort((a, b) => a.instant.getTime() - b.instant.getTime()).at(-1);
+    if (latest === undefined) return undefined;
+    const isShared = entries.some(
+      ({ time, download }) => time === latest.time && download !== latest.download,
+    );
+    const isUnique = own.every(
+      ({ time, extensions }) => time === latest.time && isDeepStrictEqual(extensions, latest.extensions),
+    );
+    return { ...latest, isCertain: latest.extensions !== undefined && isUnique && !isShared };
+  }
+
+  noteExtensions(participant: Participant, extensions: WorksheetTime['extensions']): void {
+    for (const entry of this.listEntries(participant)) this.add({ ...entry, extensions });
   }
 
   /** Compares two times, which may be in different languages. */
@@ -91,11 +112,12 @@ export class WorksheetTimes {
 
   /** Lists the notebooks of uploads before `time` that were graded, and are no longer among the files, the latest first. */
   listLostFiles(
-    participant: Participant,
+    participant: string,
+    files: readonly Submission[],
     time: string,
   ): { readonly checksum: string; readonly time: Date }[] {
-    const present = new Set(listWork(participant.uploads).map((file) => getChecksum(file)));
-    return this.listEntries(participant)
+    const present = new Set(files.map(getChecksum));
+    return [...(this.entries.get(participant)?.values() ?? [])]
       .filter(({ file, checksum }) => isNotebookName(file) && !present.has(checksum))
       .flatMap(({ checksum, time: text }) => {
         const own = this.parse(text);

@@ -13,9 +13,10 @@ import {
   type Gradebook,
   type GradebookRow,
   groupByAssignment,
+  isWrongCode,
   listUnknownLateness,
 } from '../gradebook/gradebook.js';
-import { renderCells, renderVersion } from '../gradebook/html-page.js';
+import { renderCells, renderQuestion, renderVersion } from '../gradebook/html-page.js';
 import { formatRowKey, type Override, type RowTarget } from '../settings/override-rows.js';
 import type { Stake } from './mark-worth.js';
 import type { FieldValues, MarkingItem } from './page-data.js';
@@ -46,14 +47,23 @@ export class AnswerCards {
   private readonly rows: ReadonlyMap<string, Override[]>;
   private readonly linkStudent: (student: string) => string | undefined;
   private readonly ownCells = new Map<string, { readonly id: number; readonly html: string }>();
+  private readonly members: ReadonlyMap<string, readonly { readonly name: string }[]>;
+  private readonly questions: Gradebook['questions'];
   private readonly maxLength: number;
 
   constructor(
-    { grades, overrides, remedies }: Gradebook,
+    { grades, overrides, remedies, students, questions }: Gradebook,
     linkStudent: (student: string) => string | undefined,
   ) {
     this.grades = grades;
     this.remedies = remedies;
+    this.questions = questions;
+    this.members = groupBy(
+      students.flatMap(({ name, uploads }) =>
+        uploads.flatMap(({ group }) => (group === undefined ? [] : { name, group })),
+      ),
+      ({ group }) => group,
+    );
     this.rows = groupBy(overrides, formatAnswerKey);
     this.linkStudent = linkStudent;
     const lengths = grades
@@ -68,8 +78,9 @@ export class AnswerCards {
     const awaited = reviewed.filter(awaitsMark);
     const stopped = reviewed.filter(({ verdict }) => verdict === 'stopped');
     const blank = reviewed.filter(isBlank);
+    const wrong = reviewed.filter(isWrongCode);
     const marked = reviewed.filter(
-      (grade) => !awaitsMark(grade) && grade.verdict !== 'stopped' && !isBlank(grade),
+      (grade) => !awaitsMark(grade) && grade.verdict !== 'stopped' && !isBlank(grade) && !isWrongCode(grade),
     );
     const untimed = listUnknownLateness(this.grades);
     const count = awaited.length + untimed.length;
@@ -86,6 +97,9 @@ export class AnswerCards {
       blank.length > 0 &&
         '<h2>Blank answers</h2>\n<p>These have 0 points. Mark any that the student covered in another answer.</p>',
       this.renderAssignments(blank, false),
+      wrong.length > 0 &&
+        `<h2>Wrong code (${wrong.length})</h2>\n<p>These have their automatic points. Mark any that deserves partial credit.</p>`,
+      this.renderAssignments(wrong, false),
       marked.length > 0 && `<h2>Already marked (${marked.length})</h2>`,
       this.renderAssignments(marked, false),
       ...[...this.ownCells.values()].map(({ id, html }) => `<template data-work="${id}">${html}</template>`),
@@ -99,7 +113,7 @@ export class AnswerCards {
         const review = all.find((grade) => grade.review?.question?.length)?.review;
         const question = review
           ? `<div class="question answer">${review.questionHtml ?? renderCells(review.question ?? [])}</div>\n`
-          : '';
+          : renderQuestion(all.find((grade) => grade.question)?.question, this.questions);
         // An answer in a file that could not be graded has no rubric of its own.
         const other = all.find((grade) => grade.review?.rubric)?.review;
         const rubric = other?.isIndividual ? INDIVIDUAL_RUBRIC : other?.rubric;
@@ -180,9 +194,13 @@ export class AnswerCards {
     return this.renderCard(student, '', work, [renderAmount('Days late', '0 for on time')]);
   }
 
-  private addItem(target: RowTarget, item: Omit<MarkingItem, keyof RowTarget | 'spellings'>): void {
+  private addItem(
+    target: RowTarget,
+    item: Omit<MarkingItem, keyof RowTarget | 'spellings' | 'members'>,
+  ): void {
     const spellings = (this.rows.get(formatAnswerKey(target)) ?? []).map(({ spelling }) => spelling);
-    this.items.push({ ...target, ...item, spellings });
+    const members = [target.student, ...(this.members.get(target.student) ?? []).map(({ name }) => name)];
+    this.items.push({ ...target, ...item, spellings, members });
   }
 
   private renderCard(

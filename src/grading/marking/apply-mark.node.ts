@@ -1,5 +1,5 @@
 import { formatAssignment } from '../../assignments/editions/editions.js';
-import { awaitsMark, formatAnswerKey, type GradebookRow } from '../gradebook/gradebook.js';
+import { awaitsMark, formatAnswerKey, type GradebookRow, isWrongCode } from '../gradebook/gradebook.js';
 import type { Deadlines } from '../settings/deadlines.js';
 import { formatAnswerId, type Override } from '../settings/override-rows.js';
 import type { Warn } from '../settings/read-text.node.js';
@@ -110,7 +110,12 @@ export function applyMark(
   if (mark.points === undefined) {
     if (!holds) warn(`${describeChange(grade, row)} your comment, which the student's page now leaves out.`);
     const isMarkable =
-      verdict === 'by hand' || verdict === 'stopped' || grade.ungraded || own?.isSkipped || row !== undefined;
+      verdict === 'by hand' ||
+      verdict === 'stopped' ||
+      isWrongCode(grade) ||
+      grade.ungraded ||
+      own?.isSkipped ||
+      row !== undefined;
     return isMarkable ? { ...commented, review } : commented;
   }
 

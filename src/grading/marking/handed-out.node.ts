@@ -6,10 +6,10 @@ import { crc32 } from 'node:zlib';
 import { fingerprintFileCell, isUneditedDefinitionsCell } from '../../jupyter/cell-fingerprint.js';
 import type { FileCell } from '../../jupyter/parse-ipynb.js';
 import { groupBy } from '../../util/collections.js';
-import { compareWithHandouts } from '../handout-cells.node.js';
+import { compareWithHandouts, WORKBOOK } from '../handout-cells.node.js';
 import type { PlacedFile } from '../submissions/find-origins.js';
 import type { Submission } from '../submissions/find-submissions.node.js';
-import { type Handout, WORKBOOK } from '../submissions/handouts.node.js';
+import type { Handout } from '../submissions/handouts.node.js';
 import { createOwnCellTest } from './student-work.js';
 
 /** A student's notebook, compared with what was handed out to that student. */

@@ -1,3 +1,4 @@
+import { randomUUID } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { upgradeId } from '../../assignments/editions/editions.js';
 import { isRecord } from '../../util/argument-checks.js';
@@ -6,6 +7,7 @@ import { ArgumentError } from '../../util/errors.js';
 import type { RecordedGrade } from '../gradebook/changed-grades.js';
 import type { HeirFinder } from '../gradebook/follow-renames.js';
 import { formatAnswerKey, type LoggedRun, type RecordedTotal } from '../gradebook/gradebook.js';
+import type { RecordedFile } from '../gradebook/recorded-files.node.js';
 import type { WorksheetTime } from '../gradebook/worksheet-times.node.js';
 import { parseEditedJson } from '../settings/course-json.node.js';
 import { formatRowKey, type Override, parseRowKey, type RowTarget } from '../settings/override-rows.js';
@@ -58,6 +60,10 @@ export interface GradingHistory {
   readonly worksheetTimes: readonly WorksheetTime[];
   /** Empty in the records of releases up to 2.0.0. */
   readonly runs: readonly LoggedRun[];
+  /** Undefined in the records of releases up to 3.0.0. */
+  readonly files?: readonly RecordedFile[] | undefined;
+  /** Identifies the course in a browser's storage, whatever its folder is called. */
+  readonly id?: string | undefined;
 }
 
 export const locateMarkRecord = (overrides: string): string =>
@@ -70,6 +76,7 @@ export const locateMarkRecord = (overrides: string): string =>
  */
 export class MarkRecord {
   history: GradingHistory;
+  readonly id: string;
   private readonly path: string | undefined;
   private earlier: ReadonlyMap<string, Entry>;
   private readonly bySpelling = new Map<string, TypedMark>();
@@ -83,11 +90,12 @@ export class MarkRecord {
    */
   constructor(path: string | undefined, readResults: () => readonly RecordedGrade[]) {
     this.path = path;
-    const { entries, ...history } =
+    const { entries, ...history }: ReturnType<typeof readRecord> =
       path !== undefined && existsSync(path)
         ? readRecord(path)
         : { entries: new Map(), grades: [], totals: [], handoutCells: [], worksheetTimes: [], runs: [] };
     this.earlier = entries;
+    this.id = history.id ?? randomUUID();
     this.history = history.grades.length > 0 ? history : { ...history, grades: readResults() };
     for (const { typed } of this.earlier.values()) if (typed) this.bySpelling.set(typed.spelling, typed);
   }
@@ -159,6 +167,11 @@ export class MarkRecord {
     return [...(marked ?? []), ...(entry?.shown ?? [])];
   }
 
+  /** Returns the fingerprints of the answer that a row has marked, if they are known. */
+  findMarked(row: Override): readonly string[] {
+    return row.answerId ?? this.bindTyped(row, this.findEntry(row), []).marked;
+  }
+
   private findEntry(target: RowTarget): Entry | undefined {
     return (
       this.earlier.get(this.latestKeys.get(formatAnswerKey(target)) ?? '') ??
@@ -213,11 +226,11 @@ export class MarkRecord {
     const kept = [...this.earlier].filter(([, { typed }]) => !typed || !spellings.has(typed.spelling));
     const answers = Object.fromEntries([...kept, ...this.current]);
     try {
-      await writeFileAtomically(this.path, formatRecord(answers, history));
+      await writeFileAtomically(this.path, formatRecord(answers, { ...history, id: this.id }));
     } catch (error) {
       if (!(error instanceof ArgumentError)) throw error;
       warn(
-        `${error.message} Without it, a mark that you type by hand also applies to a later resubmission, and changed grades may go unreported.`,
+        `${error.message} Without it, a mark that you type by hand also applies to a later resubmission, changed grades may go unreported, and grades are lost with their files.`,
       );
     }
   }
@@ -271,6 +284,10 @@ function readRecord(path: string): GradingHistory & { readonly entries: Map<stri
   const isTime = (one: unknown): boolean =>
     isRecord(one) &&
     [one.file, one.time, one.participant, one.checksum].every((value) => typeof value === 'string');
+  const isFile = (one: unknown): boolean =>
+    isRecord(one) &&
+    isRecord(one.origin) &&
+    [one.parts, one.assignments, one.notebooks, one.owners].every(Array.isArray);
   const { json, problems } = parseEditedJson(readText(path));
   try {
     const {
@@ -281,20 +298,23 @@ function readRecord(path: string): GradingHistory & { readonly entries: Map<stri
       handoutCells = [],
       worksheetTimes = [],
       runs = [],
+      files,
+      id,
     } = json as StoredRecord;
     const entries = new Map(Object.entries<Entry>(answers).map(([key, entry]) => [upgradeKey(key), entry]));
     const isValid =
       [...entries.values()].every(isEntry) &&
       [...grades, ...totals].every(isGrade) &&
       worksheetTimes.every(isTime) &&
+      (files ?? []).every(isFile) &&
       runs.every(({ versions, times }) => Array.isArray(versions) && times.every(isRecord));
     if (problems.length === 0 && [1, FORMAT].includes(format) && isValid)
-      return { entries, grades, totals, handoutCells: [...handoutCells], worksheetTimes, runs };
+      return { entries, grades, totals, handoutCells: [...handoutCells], worksheetTimes, runs, files, id };
   } catch {
     // Reported below, like a file with other contents.
   }
   const fault = problems.length > 0 ? `: ${problems.join(' ')}` : ' or from a newer version.';
   throw new ArgumentError(
-    `'${path}' records which answers you marked, but is damaged${fault} If you have edited it, correct that. Otherwise restore it, or delete it to apply the marks that you typed by hand to the present answers, and the present times to all files.`,
+    `'${path}' records which answers you marked, but is damaged${fault} If you have edited it, correct that. Otherwise restore it, or delete it to apply the marks that you typed by hand to the present answers, and the present times to all files. Deleting it loses the grades whose files are gone.`,
   );
 }

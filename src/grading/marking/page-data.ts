@@ -31,13 +31,30 @@ export interface MarkingItem extends RowTarget {
   /** Empty unless a late penalty or an earlier mark is involved. */
   readonly stakes: readonly Stake[];
   readonly spellings: readonly string[];
+  /** The students whose total it affects, if it is a group's. */
+  readonly members: readonly string[];
   /** Whether a total is open until it has a number. */
   readonly isAwaited: boolean;
+}
+
+/** What tells this course's overrides file from another's. A browser does not reveal a file's path. */
+export interface KnownContents {
+  /** The time of the file's last change before the class was graded, in milliseconds. */
+  readonly modified: number;
+  /** What its rows were about at that time. */
+  readonly targets: readonly RowTarget[];
+  /** The names by which a row may refer to the course's students and notebooks. */
+  readonly students: readonly string[];
+  readonly notebooks: readonly string[];
 }
 
 export interface PageData {
   /** Separates the stored drafts of different courses, since some browsers give all local files one storage. */
   readonly course: string;
+  /** The path under which the pages of releases up to 3.0.0 stored their drafts. */
+  readonly formerCourse?: string;
+  /** The number of students whose total was open when the class was graded. */
+  readonly openTotals: number;
   /** Differs each time that the class is graded. */
   readonly run: string;
   readonly overrides: {
@@ -45,6 +62,7 @@ export interface PageData {
     readonly exists: boolean;
     /** The latest revision of each downloaded mark that the grader has merged, by its `draftId`. */
     readonly merged?: Readonly<Record<string, number>>;
+    readonly contents?: KnownContents | undefined;
   };
   /** In the order of the page's forms. */
   readonly items: readonly MarkingItem[];

@@ -3,7 +3,7 @@ import type { Fields } from '../../util/argument-checks.js';
 import { memoize } from '../../util/memoize.js';
 import { loadOptional } from '../../util/optional-dependency.node.js';
 import { drawMissingPicture } from '../../widgets/missing-pictures.js';
-import type { Gradebook, GradebookRow } from '../gradebook/gradebook.js';
+import { type Gradebook, type GradebookRow, isWrongCode } from '../gradebook/gradebook.js';
 import { renderList } from '../gradebook/html-page.js';
 import type { AnswerVersion, ShownCell } from './review.js';
 
@@ -48,7 +48,14 @@ export async function renderAnswers<Results extends Gradebook>(gradebook: Result
   const questions = new Map<string, string | undefined>();
   const grades: GradebookRow[] = [];
   for (const grade of gradebook.grades) {
-    if (grade.review === undefined) {
+    const { question: source } = grade;
+    if (source !== undefined && !questions.has(source))
+      questions.set(
+        source,
+        (await render([{ isCode: false, source, outputs: [], attachments: {} }]))?.content,
+      );
+    // A class has thousands of wrong answers, and code needs no typesetting.
+    if (grade.review === undefined || isWrongCode(grade)) {
       grades.push(grade);
       continue;
     }
@@ -64,7 +71,13 @@ export async function renderAnswers<Results extends Gradebook>(gradebook: Result
       review: { ...grade.review, versions, unplaced, questionHtml: questions.get(key) },
     });
   }
-  return { ...gradebook, grades, answerStyle: renderer.STYLE, typeset: memoize(renderer.typesetText) };
+  return {
+    ...gradebook,
+    grades,
+    questions,
+    answerStyle: renderer.STYLE,
+    typeset: memoize(renderer.typesetText),
+  };
 }
 
 const MAX_WARNINGS = 5;

@@ -1,4 +1,4 @@
-/** What a release cannot tell from a solution, it shows to the teacher, who confirms it once. */
+/** Students get nothing that is neither in the public workbook nor confirmed once by the teacher. */
 import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -21,6 +21,8 @@ export interface Unconfirmed extends Doubt {
   /** The teacher's notebook. */
   readonly file: string;
   readonly fingerprint: string;
+  /** The text that its cell had when it was last confirmed, or else in the workbook. */
+  readonly earlier: string | undefined;
 }
 
 const hash = (content: string | Uint8Array): string => createHash('sha256').update(content).digest('hex');
@@ -32,13 +34,18 @@ const hash = (content: string | Uint8Array): string => createHash('sha256').upda
  */
 export function inspectRelease(file: string, release: Release): { files: Files; unconfirmed: Unconfirmed[] } {
   const { files, doubts } = readHandoutFiles(file, release);
-  const confirmed = readRecord(locateRecord(file));
+  const { confirmed, cells } = readRecord(locateRecord(file));
   const unconfirmed = [
-    ...findEdits(release.handout, release.course),
+    ...findEdits(getNotebookName(file), release),
     ...findRepeatedSolutions(release),
     ...doubts,
   ]
-    .map((doubt) => ({ ...doubt, file, fingerprint: hash(doubt.content).slice(0, 16) }))
+    .map((doubt) => ({
+      ...doubt,
+      file,
+      fingerprint: hash(doubt.content).slice(0, 16),
+      earlier: doubt.cell && (cells[nameCell(file, doubt.cell.id)] ?? doubt.cell.original),
+    }))
     .filter(({ fingerprint }) => !Object.hasOwn(confirmed, fingerprint));
   return { files, unconfirmed };
 }
@@ -61,9 +68,7 @@ export function refuseUnconfirmed(
     groupBy(unconfirmed, ({ file }) => file),
     ([file, doubts]) => [
       `${file} would give students this, which you have not confirmed:`,
-      ...doubts.map(({ summary, text }) =>
-        [summary.replace(/^/gm, '  '), text?.trim().replace(/^/gm, '    | ') ?? []].flat().join('\n'),
-      ),
+      ...doubts.map(formatDoubt),
     ],
   );
   const remedy = [
@@ -74,15 +79,38 @@ export function refuseUnconfirmed(
   throw new ArgumentError([...sections.flat(), remedy.join('\n')].join('\n\n'));
 }
 
+function formatDoubt({ summary, text, earlier }: Unconfirmed): string {
+  const lines = text?.trim().split(/\r?\n/) ?? [];
+  const difference = earlier === undefined ? [] : formatDifference(earlier.trim().split(/\r?\n/), lines);
+  const isChanged = difference.length > 0;
+  const title = summary.endsWith('.') ? summary : `${summary} is ${isChanged ? 'changed' : 'new'}:`;
+  const body = isChanged ? difference : lines.map((line) => `| ${line}`);
+  return [`  ${title}`, ...body.map((line) => `    ${line}`)].join('\n');
+}
+
+/** Lists the removed and the added lines, below the first line, which identifies the cell. Returns none if the texts are equal. */
+function formatDifference(old: readonly string[], lines: readonly string[]): string[] {
+  const changes = [
+    ...old.filter((line) => !lines.includes(line)).map((line) => `- ${line}`),
+    ...lines.filter((line) => !old.includes(line)).map((line) => `+ ${line}`),
+  ].filter((line) => line.trim().length > 1);
+  return changes.length > 0 && old[0] === lines[0] ? [`| ${lines[0]}`, ...changes] : changes;
+}
+
+const nameCell = (file: string, id: string): string => `${getNotebookName(file)} ${id}`;
+
 /** Returns the paths of the records that it has written. */
 export async function recordConfirmations(doubts: readonly Unconfirmed[]): Promise<string[]> {
   const records = groupBy(doubts, ({ file }) => locateRecord(file));
   for (const [path, added] of records) {
+    const record = readRecord(path);
+    const texts = added.flatMap(({ file, cell, text }) => (cell ? [[nameCell(file, cell.id), text]] : []));
+    const cells = { ...record.cells, ...Object.fromEntries(texts) };
     const confirmed = {
-      ...readRecord(path),
+      ...record.confirmed,
       ...Object.fromEntries(added.map(({ fingerprint, file }) => [fingerprint, getNotebookName(file)])),
     };
-    await writeFileAtomically(path, `${JSON.stringify({ format: FORMAT, confirmed }, null, 2)}\n`);
+    await writeFileAtomically(path, `${JSON.stringify({ format: FORMAT, confirmed, cells }, null, 2)}\n`);
   }
   return [...records.keys()];
 }
@@ -92,12 +120,17 @@ const FORMAT = 1;
 const locateRecord = (file: string): string =>
   join(findCourseFolder(file) ?? dirname(file), 'confirmed.json');
 
-/** Returns the name of the notebook in which each fingerprint was confirmed. */
-function readRecord(path: string): object {
-  if (!existsSync(path)) return {};
+/** Returns the name of the notebook in which each fingerprint was confirmed, and the confirmed text of each cell. */
+function readRecord(path: string): { readonly confirmed: object; readonly cells: Record<string, string> } {
+  if (!existsSync(path)) return { confirmed: {}, cells: {} };
   const { json, problems } = parseEditedJson(readText(path));
-  if (problems.length === 0 && isRecord(json) && json.format === FORMAT && isRecord(json.confirmed))
-    return json.confirmed;
+  if (problems.length === 0 && isRecord(json) && json.format === FORMAT && isRecord(json.confirmed)) {
+    const texts = Object.entries(isRecord(json.cells) ? json.cells : {}).map(([key, text]) => [
+      key,
+      String(text),
+    ]);
+    return { confirmed: json.confirmed, cells: Object.fromEntries(texts) };
+  }
   throw new ArgumentError(
     `${path} is damaged, or was written by a later version. Restore it, or delete it and confirm your edits again.`,
   );

@@ -1,80 +1,60 @@
-/** Finds what a teacher has written at the questions of a built-in chapter. No check can tell whether it is an answer. */
+/** Finds what a handout has beyond the public workbook. No check can tell a hint from an answer or a private note. */
 import {
   ANSWER_HEADING,
   ANSWER_PLACEHOLDER,
   ASSIGNMENT_HEADING,
+  findCheckCalls,
   foldSpoiler,
-  parseWrittenAnswer,
   unfoldSpoiler,
 } from '../../assignments/authoring/notebook-text.js';
-import { isBuiltIn } from '../../assignments/catalog.js';
-import { isInWorkbook } from '../../assignments/editions/editions.js';
 import { NAME_PLACEHOLDER } from '../../assignments/shared/per-student-cases.js';
 import { type Cell, getSource, type Notebook } from '../../jupyter/notebook.js';
-import { EXPERIMENT_LABEL } from '../assignment-sheet.js';
-import {
-  type CourseChecks,
-  findCheckCalls,
-  listAssignments,
-  NO_COURSE,
-  readNumbers,
-} from '../find-assignments.js';
-import { isWorkbookText } from '../handout-cells.node.js';
-import { readWorkbookHandouts } from '../submissions/handouts.node.js';
-import { formatPoints, toTextCells } from './apply-points.js';
-import { ANY_HEADING } from './check-questions.js';
+import { splitStatements } from '../../syntax/typescript-statements.js';
+import { formatSheetTitle } from '../assignment-sheet.js';
+import { fingerprintCell, isWorkbookText, readWorkbookCells } from '../handout-cells.node.js';
+import { formatPoints } from './apply-points.js';
+import type { Release } from './create-release.node.js';
 import type { Doubt } from './doubt.js';
-import { selectProse } from './markdown-prose.js';
 import { PROMPT } from './remove-secrets.js';
 
-/** Lists the reworded built-in questions, and the added or changed cells from any question to the next heading. */
-export function findEdits(handout: Notebook, course: CourseChecks): Doubt[] {
-  const { statements, getNumber } = readNumbers(toTextCells(handout), course);
-  const isChapter =
-    statements.some(({ id }) => isInWorkbook(id)) ||
-    handout.cells.some((cell) => cell.cell_type === 'markdown' && isWorkbookText(getSource(cell)));
-  if (!isChapter) return [];
-
-  const doubts: Doubt[] = [];
-  /** Names the question that the current cell is below. */
-  let question: string | undefined;
-  for (const [index, cell] of handout.cells.entries()) {
-    const source = getSource(cell);
-    const isCode = cell.cell_type === 'code';
-    const addDoubt = (summary: string): void => {
-      if (removeStubs(source) === '' || isUnedited(cell)) return;
-      const content = JSON.stringify([setPoints(source, 0).trim(), cell.attachments]);
-      doubts.push({ summary, text: source, content });
-    };
-    const asked = statements.filter((one) => one.cell === index);
-    const restyled = isCode ? undefined : ANY_HEADING.exec(source)?.[1];
-    const number = asked.at(-1)?.assignment ?? restyled;
-    if (number !== undefined) {
-      const ids = asked.length > 0 ? asked : listAssignments().filter(({ id }) => getNumber(id) === number);
-      const builtIn = ids.find(({ id }) => isInWorkbook(id));
-      // What precedes a question of the teacher's own is still below the previous one.
-      const followsText = source.search(ASSIGNMENT_HEADING) > 0 && findHeading(source) !== 0;
-      if (builtIn && !isUnedited(cell)) addDoubt(describeRewording(builtIn.id, getNumber(builtIn.id)));
-      else if (question !== undefined && followsText) addDoubt(`This cell is below ${question}:`);
-      question = `question ${number}`;
-      continue;
-    }
-    if (cell.id?.startsWith(EXPERIMENT_LABEL)) question = undefined;
-    // An exercise has no number, and a heading may stand between a question and its answer.
-    const check = isCode ? findCheckCalls(source).find(({ name }) => isBuiltIn(name)) : undefined;
-    if (check !== undefined) question ??= `the question of check.${check.name}`;
-    const answer = isCode ? undefined : parseWrittenAnswer({ ...cell, source })?.number;
-    if (answer !== undefined) question ??= `question ${answer}`;
-    const heading = cell.cell_type === 'markdown' ? findHeading(source) : -1;
-    if (question !== undefined && heading !== 0) addDoubt(`This cell below ${question} is new or changed:`);
-    if (heading !== -1) question = undefined;
-  }
-  return doubts;
+/** Lists the cells of a handout that no edition of the workbook has. */
+export function findEdits(name: string, { handout, source }: Release): Doubt[] {
+  return handout.cells
+    .filter(
+      (cell) => removeStubs(getSource(cell)) !== '' && !isUnedited(cell) && !isPublicExcerpt(cell, source),
+    )
+    .map((cell) => {
+      const [text, id] = [getSource(cell), cell.id];
+      const original = readWorkbookCells().find((one) => one.notebook === name && one.id === id)?.source;
+      const content = JSON.stringify([setPoints(text, 0).trim(), cell.attachments]);
+      const images = Object.keys(cell.attachments ?? {}).length > 0 ? ', with its attached images' : '';
+      return { summary: `This cell${images}`, text, content, ...(id && { cell: { id, original } }) };
+    });
 }
 
-/** Returns the position of the first heading that starts another topic, or -1. "Solution" and "Model answer" do not. */
-const findHeading = (markdown: string): number =>
-  selectProse(markdown.trimStart()).search(/^#{1,6} (?!(?:\S+ )?\W*(?:solution|answer)s?\b)/im);
+/** Whether a sheet has put a cell together from unedited ones. Which code it needs depends on the course's points. */
+function isPublicExcerpt(cell: Cell, { cells }: Notebook): boolean {
+  const [first, text] = [cells[0], getSource(cell)];
+  if (cell.id === 'sheet-title')
+    return first !== undefined && isUnedited(first) && text === formatSheetTitle(first);
+  if (cell.id !== 'sheet-code' || cells.some(({ id }) => id === cell.id)) return false;
+  const known = cells.filter(isUnedited).map(getSource).join('\n');
+  return splitStatements(text).every((one) => one.importsFrom === 'quorumlab' || known.includes(one.text));
+}
+
+/** Finds the last cell with code of an earlier edition that the workbook has since changed or removed. Returns -1 if there is none. */
+export function findLastOutdatedCell({ cells }: Notebook): number {
+  const current = new Set(readWorkbookCells().map(({ source }) => fingerprintCell(source)));
+  return cells.findLastIndex((cell) => {
+    const source = getSource(cell);
+    // A student's copy adds imports to an answer's cell, and an answer that fails is only not started.
+    const isExample =
+      cell.cell_type === 'code' && source.trim() !== '' && findCheckCalls(source).length === 0;
+    return (
+      isExample && cell.id !== 'sheet-code' && isWorkbookText(source) && !current.has(fingerprintCell(source))
+    );
+  });
+}
 
 const setPoints = (text: string, points: number): string =>
   text.replace(ASSIGNMENT_HEADING, (_, number) => `**${number} (${formatPoints(points)})`);
@@ -103,27 +83,3 @@ const removeStubs = (source: string): string =>
     .replace(ANSWER_HEADING, '')
     .replaceAll(ANSWER_PLACEHOLDER, '')
     .trim();
-
-function describeRewording(id: string, number: string): string {
-  const { name, rubric } = listAssignments().find((one) => one.id === id) ?? {};
-  const grading =
-    rubric === undefined
-      ? `check.${name} still tests the answer to the workbook's question${quoteQuestion(id)}`
-      : `it is still marked with the workbook's rubric: "${rubric}"`;
-  return `Question ${number} is reworded, but ${grading}\nIf you ask something else, give it a number such as A.1 and an assignment of your own. It now reads:`;
-}
-
-/** Quotes a question without its hints. A retired one is no longer in the workbook. */
-function quoteQuestion(id: string): string {
-  for (const { cells } of readWorkbookHandouts(NO_COURSE)) {
-    const statement = readNumbers(cells).statements.find((one) => one.id === id);
-    if (statement === undefined) continue;
-    const { source = '' } = cells[statement.cell] ?? {};
-    const [question = ''] = source.slice(source.search(ASSIGNMENT_HEADING)).split('<details');
-    return `: "${question
-      .replace(/^\*\*.*?\*\*/, '')
-      .replace(/\s+/g, ' ')
-      .trim()}"`;
-  }
-  return '.';
-}

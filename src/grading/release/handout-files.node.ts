@@ -17,7 +17,7 @@ import { NOT_RELEASED } from './remove-secrets.js';
 export type Files = ReadonlyMap<string, Uint8Array>;
 
 /**
- * Reads the images that a handout links, and the other files beside its notebook, each of which raises a doubt.
+ * Reads the images that a handout links, and the other files beside its notebook. Each raises a doubt.
  *
  * @throws ArgumentError if an image is missing, or outside the notebook's folder
  */
@@ -33,8 +33,8 @@ export function readHandoutFiles(file: string, release: Release): { files: Files
   }
   const others = listOtherFiles(file, release).filter((path) => !images.includes(path));
   const files = new Map([...images, ...others].map((path) => [path, readFileSync(join(folder, path))]));
-  const doubts = others.map((path) => ({
-    summary: `The file ${path} is beside the notebook.`,
+  const doubts = [...files.keys()].map((path) => ({
+    summary: `The file ${path} is ${images.includes(path) ? 'shown in' : 'beside'} the notebook.`,
     content: Buffer.concat([Buffer.from(`${path}\n`), files.get(path) as Buffer]),
   }));
   return { files, doubts };

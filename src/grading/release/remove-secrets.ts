@@ -17,21 +17,28 @@ const NBGRADER_METADATA = ['schema_version', 'grade_id', 'points', 'grade', 'sol
 const pick = (fields: unknown, keys: readonly string[]): Fields =>
   Object.fromEntries(Object.entries(isRecord(fields) ? fields : {}).filter(([key]) => keys.includes(key)));
 
+/** Receives a folded solution and the text of its cell. */
+export type SolutionTest = (solution: string, cell: string) => boolean;
+
 /**
  * Removes solutions, hidden tests, mark schemes, HTML comments and outputs from a notebook, with the metadata and attachments that
  * could repeat them. A stub takes the place of each solution.
  *
  * @param name names the notebook in errors
+ * @param isPublic selects the folded solutions that stay
  * @throws ArgumentError if markers are not balanced, or a cell is not valid code without its blocks
  */
-export function removeSecrets<Given extends Notebook>(notebook: Given, name: string): Given {
+export function removeSecrets<Given extends Notebook>(
+  notebook: Given,
+  name: string,
+  isPublic: SolutionTest = () => false,
+): Given {
   const cells = notebook.cells.map((cell, i): Cell => {
     const { attachments, metadata, ...rest } = cell;
     const where = `${name}, cell ${i + 1}`;
-    const source = (cell.cell_type === 'code' ? removeFromCode : removeFromText)(
-      markSolutionCell(cell),
-      where,
-    );
+    const marked = markSolutionCell(cell);
+    const source =
+      cell.cell_type === 'code' ? removeFromCode(marked, where) : removeFromText(marked, where, isPublic);
     const kept = pick(metadata, CELL_METADATA);
     const used = Object.keys(attachments ?? {}).filter((file) =>
       [file, encodeURI(file), encodeURIComponent(file)].some((link) => source.includes(`attachment:${link}`)),
@@ -145,24 +152,26 @@ function isValidCode(source: string): boolean {
   }
 }
 
-function removeFromText(original: string, where: string): string {
+function removeFromText(original: string, where: string, isPublic: SolutionTest): string {
   const text = replaceBlocks(original, where, ({ kind }) => (kind === 'SOLUTION' ? ANSWER_PLACEHOLDER : ''));
-  return removeFoldedSolutions(removeComments(text), where);
+  return removeFoldedSolutions(removeComments(text), where, (solution) => isPublic(solution, original));
 }
 
 const FOLDED_SOLUTION = /<details\b[^>]*>\s*<summary\b[^>]*>(?:\s|<\w+>|\*)*Solution\b/i;
 
 /** Removes each `<details>` element whose summary starts with "Solution", including nested ones. */
-function removeFoldedSolutions(text: string, where: string): string {
+function removeFoldedSolutions(text: string, where: string, stays: (solution: string) => boolean): string {
   const start = text.search(FOLDED_SOLUTION);
   if (start === -1) return text;
   let depth = 0;
   for (const tag of text.slice(start).matchAll(/<(\/?)details\b[^>]*>\s*/gi)) {
     depth += tag[1] ? -1 : 1;
-    if (depth === 0)
-      return (
-        text.slice(0, start) + removeFoldedSolutions(text.slice(start + tag.index + tag[0].length), where)
-      );
+    if (depth > 0) continue;
+    const end = start + tag.index + tag[0].length;
+    return (
+      text.slice(0, stays(text.slice(start, end)) ? end : start) +
+      removeFoldedSolutions(text.slice(end), where, stays)
+    );
   }
   throw new ArgumentError(
     `${where}: a solution's <details> is never closed. Add </details> in the same cell.`,

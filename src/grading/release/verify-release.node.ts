@@ -15,7 +15,6 @@ import { refuseQuestions } from './check-questions.js';
 import type { Release } from './create-release.node.js';
 import { findAnswers, nameCell } from './find-answers.node.js';
 import { findExposedSolution, USE_HIDDEN } from './find-exposed-solutions.node.js';
-import { selectProse } from './markdown-prose.js';
 import { listBlocks, listCodeBlocks, NOT_RELEASED } from './remove-secrets.js';
 
 /** @throws ArgumentError if a release would give an answer away, or would not be graded as its notebook says */
@@ -23,7 +22,6 @@ export async function verifyRelease(file: string, release: Release, grader: Grad
   refuseCopy(file, release);
   refuseQuestions(file, release.faultyQuestions);
   refuseHiddenTests(file, release.source);
-  refuseOtterMarkers(file, release.notebook);
   const answers = await findAnswers(release.notebook, release.course, grader);
   if (answers.length > 0)
     throw new ArgumentError(
@@ -63,27 +61,6 @@ function refuseHiddenTests(file: string, source: Notebook): void {
     throw new ArgumentError(
       `${file}, ${nameCell(source, block.cell)}: the grader does not run a HIDDEN TESTS block, so an answer that fails it would earn its points. ${NOT_RELEASED} Delete the block, and write its tests as \`hidden\` checks of an assignment in the course's folder assignments.`,
     );
-}
-
-/** Otter's markers for a line of a solution, and for blocks and cells that students must not get. */
-const OTTER_CODE = [
-  /(?:\/\/|\/\*|#)[ \t]*(?:solution(?: no prompt)?|(?:begin|end) (?:prompt|question|tests)|hidden test)[ \t#*/]*$/im,
-  /(?:\/\/|\/\*|#)[ \t]*(?:SOLUTION\b|(?:HIDDEN|IGNORE)[ \t#*/]*$)/m,
-];
-const OTTER_TEXT = /^[ \t]*(?:\*\*|<strong>)solution:?(?:\*\*|<\/strong>)/im;
-
-function refuseOtterMarkers(file: string, handout: Notebook): void {
-  for (const [index, cell] of handout.cells.entries()) {
-    const source = getSource(cell);
-    const [marker] =
-      cell.cell_type === 'markdown'
-        ? (OTTER_TEXT.exec(selectProse(source)) ?? [])
-        : OTTER_CODE.flatMap((pattern) => pattern.exec(source) ?? []);
-    if (marker !== undefined)
-      throw new ArgumentError(
-        `${file}, ${nameCell(handout, index)}: "${marker.trim()}" is a marker of Otter, which removes nothing here. ${NOT_RELEASED} Put the solution between BEGIN SOLUTION and END SOLUTION instead, or tag the cell remove-cell. If it is for students, reword the marker.`,
-      );
-  }
 }
 
 /**

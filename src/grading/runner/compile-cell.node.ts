@@ -1,9 +1,11 @@
 /** Compiles a TypeScript cell for the sandbox. Types are stripped, not checked. */
+
 import { type ImportDeclaration, parse } from 'acorn';
 import { transform } from 'sucrase';
 import { type CellImport, HOOKS, type SandboxCell } from '../../sandbox/cell-format.js';
 import { findDeclaredVariables, mapParents, type SyntaxNode } from '../../syntax/free-variables.js';
 import { analyzeStatements, assumeEffects, type Statement } from '../../syntax/statement-effects.js';
+import { MAGICS } from '../grade.js';
 
 export interface CompiledCell extends SandboxCell {
   readonly statements: readonly Statement[];
@@ -21,8 +23,6 @@ export function compileCell(source: string): CompiledCell {
   cache.set(source, compiled);
   return compiled;
 }
-
-const MAGICS = /^[ \t]*%(npm|whos?)\b.*$/gm;
 
 /** Compiles a cell in which the statements at the indexes `skipped` do not run. Their variables are undefined. */
 export const compileCellWithout = (source: string, skipped: readonly number[]): CompiledCell =>

@@ -76,9 +76,10 @@ export function judgeAnswer(
     result = attempt(check);
     if (result.points > own.points) {
       const failure = own.limit === null ? own.feedback.message : LIMITS[own.limit];
-      return flag(
+      const { grade } = flag(
         `Your answer passes the notebook's questions, but not the grader's additional ones: ${failure}`,
       );
+      return { grade: { ...grade, ...(own.feedback.hidden && { hidden: true }) } };
     }
   }
   const { feedback, points, limit, unavailable, calls, hasRunRounds } = result;

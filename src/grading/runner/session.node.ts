@@ -11,7 +11,14 @@ import {
   findCheck,
   isWarmUp,
 } from '../find-assignments.js';
-import { flagAnswer, type Grade, type GradingJob, type JobCell, toSuggestion } from '../grade.js';
+import {
+  flagAnswer,
+  type Grade,
+  type GradingJob,
+  type JobCell,
+  SYNTAX_ERROR,
+  toSuggestion,
+} from '../grade.js';
 import { type CompiledCell, compileCellWithout } from './compile-cell.node.js';
 import type { DependencyGraph } from './dependency-graph.js';
 import { type Doubt, Doubts, describeDoubt, type Examination } from './doubts.js';
@@ -138,7 +145,7 @@ export class Session {
     if (plan.job.stalled?.includes(cell))
       return abandon({ cell, problem: "exceeded the grader's limit on CPU time" });
     if (compiled.failure?.isSyntaxError)
-      return zero('wrong shape', `The cell is not valid TypeScript: ${compiled.failure.message}`);
+      return zero('wrong shape', `${SYNTAX_ERROR}: ${compiled.failure.message}`);
     if (compiled.failure)
       return abandon({ cell, problem: `cannot be parsed by the grader (${compiled.failure.message})` });
 

@@ -1,5 +1,7 @@
 /** Writes marks into the text of an overrides file. The class page runs this in the browser, and the grader on its downloads. */
+
 import { dsvFormat } from 'd3-dsv';
+import { distinct, groupBy } from '../../util/collections.js';
 import { ArgumentError } from '../../util/errors.js';
 import { SEPARATOR_HINT } from '../../util/split-csv.js';
 import { normalizeName } from '../submissions/student-names.js';
@@ -72,8 +74,7 @@ export function editOverrides(text: string, name: string, edits: readonly Overri
   for (const edit of edits) {
     const { student, notebook = '', id, spellings } = edit;
     const key = normalizeKey(edit);
-    // A row that names an assignment need not name its notebook.
-    const keys = id ? [key, normalizeKey({ student, notebook: '', id })] : [key];
+    const keys = listKeys(edit);
     const matching = rows.filter((one) => keys.includes(one.key) || spellings.includes(one.spelling));
     const present = matching.map(({ row }) => Object.fromEntries(titles.map((title, i) => [title, row[i]])));
     const cells = matching.length === 0 ? undefined : mergeCells(edit, present);
@@ -97,6 +98,46 @@ export function editOverrides(text: string, name: string, edits: readonly Overri
   const hint = SEPARATOR_HINT.exec(text)?.[0] ?? '';
   return `${hint && `${hint}\n`}${dsvFormat(table.separator).formatRows(all)}\n`;
 }
+
+function readRows(text: string, name: string): Record<Column, string>[] {
+  if (text.trim() === '') return [];
+  const { rows, separator } = parseTable(text, name, ALL_COLUMNS);
+  const at = rows.findIndex(({ cells }) => cells.map(normalizeTitle).includes('student'));
+  const titles = rows[at]?.cells.map(normalizeTitle) ?? [];
+  return rows
+    .slice(at + 1)
+    .filter(({ cells }) => at !== -1 && cells.map(normalizeTitle).join() !== titles.join())
+    .map(({ line, cells }) => locateError(name, line, () => nameCells(cells, titles, separator)));
+}
+
+/** Lists what the rows of an overrides file are about, as they spell it. */
+export const listRowTargets = (text: string, name: string): RowTarget[] =>
+  readRows(text, name)
+    .map(readTarget)
+    .filter(({ student }) => student !== '');
+
+/** Returns a function that lists the values which an overrides file has for a target in one column. */
+export function indexOverrides(
+  text: string,
+  name: string,
+): (target: Omit<OverrideEdit, 'cells' | 'replaces'>, column: Column) => string[] {
+  const rows = readRows(text, name);
+  const byKey = groupBy(rows, (row) => normalizeKey(readTarget(row)));
+  const bySpelling = groupBy(rows, (row) => formatRowKey(readTarget(row)));
+  return (target, column) => {
+    const matching = [
+      ...listKeys(target).map((key) => byKey.get(key)),
+      ...target.spellings.map((key) => bySpelling.get(key)),
+    ];
+    return distinct(matching.flatMap((some = []) => some.map((row) => readCell(row, column)))).filter(
+      Boolean,
+    );
+  };
+}
+
+/** A row that names an assignment need not name its notebook. */
+const listKeys = (target: RowTarget): string[] =>
+  (target.id ? [target, { ...target, notebook: '' }] : [target]).map(normalizeKey);
 
 function locateError<Value>(name: string, line: number, read: () => Value): Value {
   try {

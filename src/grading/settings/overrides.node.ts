@@ -264,7 +264,7 @@ function listSeen(name: string, { students, handouts }: OverridesContext): Numbe
 }
 
 /** Finds a student or group by the name in the results, or else by address, folder or another spelling. */
-function findStudent(text: string, students: readonly Student[]): string {
+export function findStudent(text: string, students: readonly Student[]): string {
   const listNames = ({ name, entry, uploads }: Student): string[] =>
     [
       name,

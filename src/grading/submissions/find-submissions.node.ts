@@ -37,6 +37,18 @@ export interface SubmittedFile extends PlacedFile, NotebookClues {
   readonly standsAlone?: boolean;
   /** Whether every cell of the notebook is as it was handed out. */
   readonly isUntouched?: boolean;
+  /** Set if the file is gone, and its record stands in for it. */
+  readonly recorded?: FileHistory;
+}
+
+/** What earlier runs have made of a file. */
+export interface FileHistory {
+  /** The notebooks that it counted for. */
+  readonly notebooks: readonly string[];
+  /** The `timestamp.txt` that applied to it. */
+  readonly timestamp?: { readonly parts: readonly string[]; readonly text: string } | undefined;
+  /** Set if the record of a release up to 3.0.0 had only its grades. `time` is the submission time, if that record has it. */
+  readonly upgrade?: { readonly time?: string | undefined };
 }
 
 /** A file whose notebook has been identified. */

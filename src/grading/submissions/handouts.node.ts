@@ -1,8 +1,8 @@
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import type { Numbering } from '../../assignments/editions/released-editions.js';
 import { type FileCell, toFileCells } from '../../jupyter/parse-ipynb.js';
 import type { Assignment, CourseChecks } from '../find-assignments.js';
+import { WORKBOOK } from '../handout-cells.node.js';
 import { createHomeworkNotebook } from '../individual/homework-notebook.js';
 import type { IssuedCopy } from '../individual/issue-store.node.js';
 import { readRelease } from '../release/create-release.node.js';
@@ -22,9 +22,6 @@ export interface Handout {
   /** The cells that students got, without solutions. */
   readonly released: readonly FileCell[];
 }
-
-/** The workbook's notebooks. They exist only in a clone. */
-export const WORKBOOK = fileURLToPath(new URL('../../../notebooks', import.meta.url));
 
 /** Reads the notebooks with assignments in a course's `source` folder, and adds its generated homework. */
 export async function readCourseHandouts(folder: string, course: CourseChecks): Promise<Handout[]> {

@@ -1,6 +1,6 @@
 /* Reads which assignments the teacher's notebooks have. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { basename, join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { type FileCell, parseNotebookCells } from '../../jupyter/parse-ipynb.js';
 import { ArgumentError } from '../../util/errors.js';
 import { type Assignment, type CourseChecks, findAssignments, readNumbers } from '../find-assignments.js';
@@ -15,7 +15,7 @@ export interface NotebookFile {
 }
 
 /**
- * Reads the notebooks with assignments in a folder and below it.
+ * Reads the notebooks with assignments in a folder and below it, apart from the teacher's copies of them.
  *
  * @throws ArgumentError if one is damaged, or two have the same name
  */
@@ -24,16 +24,32 @@ export function readNotebookFiles(folder: string, course: CourseChecks): Noteboo
   const paths = readdirSync(folder, { recursive: true, encoding: 'utf8' })
     .filter((path) => path.endsWith('.ipynb') && !/(^|[\\/])(\.|__MACOSX|backups[\\/])/.test(path))
     .sort();
-  const handouts = paths.flatMap((path) => {
+  const all = paths.flatMap((path) => {
     const cells = readCells(join(folder, path)).map(({ outputs: _, ...cell }) => cell);
     const assignments = listNotebookAssignments(cells, course);
     return assignments.length === 0
       ? []
       : [{ name: basename(path, '.ipynb'), assignments, cells, path: join(folder, path) }];
   });
+  const handouts = all.filter((one) => !all.some((other) => isCopy(one, other)));
   const twice = handouts.find(({ name }, i) => handouts.findIndex((other) => other.name === name) < i);
   if (twice === undefined) return handouts;
   throw new ArgumentError(`'${folder}' has two notebooks named ${twice.name}. Rename or remove one of them.`);
+}
+
+/**
+ * Whether a notebook is a copy of another, such as a solved one. It repeats an assignment of the original, which is in
+ * `NAME/NAME.ipynb` or else has the shorter path. Two originals with different names may share assignments.
+ */
+function isCopy(one: NotebookFile, other: NotebookFile): boolean {
+  if (!one.assignments.some(({ id }) => other.assignments.some((its) => its.id === id))) return false;
+  const [isPlaced, isOtherPlaced] = [one, other].map(({ path, name }) => basename(dirname(path)) === name);
+  if (isPlaced !== isOtherPlaced)
+    return (
+      isOtherPlaced === true &&
+      (one.name.includes(other.name) || dirname(one.path) !== dirname(dirname(other.path)))
+    );
+  return one.name.includes(other.name) && one.path.length > other.path.length;
 }
 
 function readCells(path: string): FileCell[] {

@@ -26,7 +26,7 @@ const GROUP =
   /^(\p{L}+ )?(groups?|teams?|\p{L}*gruppen?|groupes?|grupos?|grupp[oi]?|groep(en)?|equip[eo])( ?names?| \d+)?$/u;
 
 /** Rows of Canvas's gradebook export and of spreadsheets that are not students. */
-const NOT_A_STUDENT = /^(points possible|student, test|test student|total|average)$/i;
+const NOT_A_STUDENT = /^(points possible|total|average)$/i;
 
 const findEmail = (cell: string): string | undefined =>
   /^(?:.*<|mailto:)?([^@\s<>]+@[^@\s<>]+)>?$/.exec(cell)?.[1];

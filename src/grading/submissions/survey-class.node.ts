@@ -2,6 +2,7 @@ import { groupBy } from '../../util/collections.js';
 import { ArgumentError } from '../../util/errors.js';
 import { formatList } from '../../util/format-text.js';
 import type { RecordedGrade } from '../gradebook/changed-grades.js';
+import { type RecalledFiles, type RecordedFile, recallFiles } from '../gradebook/recorded-files.node.js';
 import { findStandIns } from '../marking/ungraded-files.node.js';
 import { type DeadlineSettings, findNotebookName, resolveNotebookNames } from '../settings/notebook-names.js';
 import type { Warn } from '../settings/read-text.node.js';
@@ -18,8 +19,8 @@ import { identifyStudents, type Student, type Upload } from './identify-students
 import { adoptMovedAssignments, selectEditions } from './workbook-editions.js';
 
 /** Who handed in what. */
-export interface ClassSurvey {
-  /** Every file among the submissions. */
+export interface ClassSurvey extends Omit<RecalledFiles, 'files'> {
+  /** Every file among the submissions, and the recorded ones that are gone. */
   readonly files: readonly Submission[];
   readonly students: readonly Student<Submission>[];
   readonly handouts: readonly Handout[];
@@ -35,6 +36,8 @@ export interface SurveyOptions extends SubmissionOptions {
   readonly settings: DeadlineSettings;
   /** The grades of earlier runs. */
   readonly earlier: readonly RecordedGrade[];
+  /** Lists the files of earlier runs, given the present ones. */
+  readonly listRecorded: (found: readonly SubmittedFile[]) => readonly RecordedFile[];
   readonly regrade: boolean;
   /** The notebooks to grade, as the teacher named them. Undefined for all. */
   readonly notebooks: readonly string[] | undefined;
@@ -48,7 +51,8 @@ export interface SurveyOptions extends SubmissionOptions {
  */
 export async function surveyClass(folder: string, options: SurveyOptions): Promise<ClassSurvey> {
   const { course, roster, regrade, warn } = options;
-  const found = await findSubmissions(folder, options);
+  const present = await findSubmissions(folder, options);
+  const { files: found, origins, replaced } = recallFiles(present, options.listRecorded(present));
   if (!found.some(({ kind }) => kind === 'notebook' || kind === 'unreadable')) {
     throw new ArgumentError(
       `There is no notebook to grade in '${folder}'. Put each student's notebooks in a subfolder named after the student.`,
@@ -74,7 +78,11 @@ export async function surveyClass(folder: string, options: SurveyOptions): Promi
   const files = found.map((file): Submission => {
     const isWork = file.kind === 'notebook' || file.kind === 'unreadable';
     const own = isWork ? identifyNotebook(file, handouts) : [];
-    return { ...file, handouts: own, origin: file.origin?.isLoose ? nameLooseFile(file, own) : file.origin };
+    return {
+      ...file,
+      handouts: own,
+      origin: file.origin?.isLoose && !file.recorded ? nameLooseFile(file, own) : file.origin,
+    };
   });
   const selection = options.notebooks?.map((name) => findNotebook(name, names));
   const selected = handouts.filter(({ name }) => selection?.includes(name) ?? true);
@@ -83,13 +91,22 @@ export async function surveyClass(folder: string, options: SurveyOptions): Promi
   const final = options.earlier.filter((one) => one.points !== null && !one.isGone && !one.isReopened);
   const byFile = groupBy(final, ({ basis }) => basis?.file);
   const listEarlierOwners = (upload: Upload<Submission>): string[] =>
-    upload.files.flatMap(({ path }) => byFile.get(path) ?? []).map(({ student }) => student);
-  const students = identifyStudents(groupUploads(files), {
+    upload.files
+      .flatMap(({ path }) => byFile.get(origins.get(path)?.path ?? path) ?? [])
+      .map(({ student }) => student);
+  const identified = identifyStudents(groupUploads(files), {
     roster,
     listNotebooks,
     listEarlierOwners,
     regrade,
     warn,
+  });
+  // The overrides may still have the name under which a file was graded before.
+  const students = identified.map((student) => {
+    const owners = student.uploads.flatMap(({ files }) =>
+      files.flatMap(({ path }) => origins.get(path)?.owners ?? []),
+    );
+    return { ...student, formerNames: [...(student.formerNames ?? []), ...owners] };
   });
   const loose = students.flatMap(({ name, uploads }) =>
     uploads.flatMap(({ origin, files }) =>
@@ -100,7 +117,7 @@ export async function surveyClass(folder: string, options: SurveyOptions): Promi
     warn(
       `These files are in no student's folder, so their names decide whose they are: ${loose.join(', ')}.`,
     );
-  return { files, students, handouts, selection, settings };
+  return { files, origins, replaced, students, handouts, selection, settings };
 }
 
 function findNotebook(text: string, names: readonly string[]): string {

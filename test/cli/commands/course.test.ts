@@ -15,7 +15,7 @@ import { unzipSync } from 'fflate';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { executeNotebook } from '../../../src/cli/notebook-runner.js';
 import { tallyPoints } from '../../../src/notebook/my-points.js';
-import { confirmAll } from '../../grading/release/edited-course.js';
+import { confirmAll, releaseConfirmed } from '../../grading/release/edited-course.js';
 import { shareGrader } from '../../support/shared-grader.js';
 import { folderWith } from '../../support/temp-folder.js';
 import { called, quorumlab, root } from '../run-cli.js';
@@ -39,8 +39,7 @@ const attack = 'const attack = (count: number, loss: number): number => todo();\
 
 test('course release writes student copies to another folder or to a ZIP file', async () => {
   const folder = folderWith({ 'mine/a.ipynb': notebook(attack) });
-  const release = (...flags: readonly string[]) =>
-    called(['course', 'release', 'mine', '--to', ...flags], folder);
+  const release = (...flags: readonly string[]) => releaseConfirmed(['mine', '--to', ...flags], folder);
   expect(await release('theirs')).toEqual({ code: 0, stdout: `${join('theirs', 'a.ipynb')}\n`, stderr: '' });
   expect((await release('mine')).stderr).toContain(
     'would be overwritten. Choose a different folder with --to',
@@ -81,7 +80,7 @@ test('grade says to delete the feedback pages of earlier runs', async () => {
 
 test('course release --git commits the student copies to a repository', { tags: ['git'] }, async () => {
   const folder = folderWith({ 'mine/a.ipynb': notebook(attack) });
-  const release = () => called(['course', 'release', 'mine', '--to', 'theirs', '--git'], folder);
+  const release = () => releaseConfirmed(['mine', '--to', 'theirs', '--git'], folder);
   for (const who of ['AUTHOR', 'COMMITTER']) {
     vi.stubEnv(`GIT_${who}_NAME`, 'A teacher');
     vi.stubEnv(`GIT_${who}_EMAIL`, 'teacher@example.org');

@@ -1,4 +1,5 @@
 // @module-tag long
+
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { csvFormat, csvParse } from 'd3-dsv';
@@ -7,6 +8,7 @@ import { findDeviation } from '../../../dist/assignments/problems/check-answers.
 import { compileSource } from '../../../dist/assignments/problems/generate.js';
 import { loadRoles } from '../../../dist/assignments/problems/problem.js';
 import { createKey, createSheet } from '../../../dist/grading/individual/exam/exam-pages.js';
+import { confirmAll } from '../../grading/release/edited-course.js';
 import { readPackedFile } from '../../support/releases.js';
 import { shareGrader } from '../../support/shared-grader.js';
 import { folderWith } from '../../support/temp-folder.js';
@@ -54,16 +56,17 @@ test('a course that commit 8b46bd2c stored keeps its confirmations, its download
     { student: 'cyd', 'awaiting the teacher': '#4.1' },
   ]);
 
-  const release = async () => (await called(['course', 'release', course, '--to', folderWith({})])).code;
-  expect(await release()).toBe(0);
+  const listUnconfirmed = async () => (await called(['course', 'confirm', course])).stderr;
+  expect(await listUnconfirmed()).not.toContain('The file');
   rmSync(join(course, 'confirmed.json'));
-  expect(await release()).toBe(2);
+  expect(await listUnconfirmed()).toContain('The file');
 });
 
 test('the individual copies that commit 89d26a80 stored are the same when `course release` writes them again', async () => {
   const files = readPackedFile<string>('89d26a80', 'course.json.gz');
   const course = folderWith(files);
   rmSync(join(course, 'individual'), { recursive: true });
+  await confirmAll(course);
   expect((await called(['course', 'release', course, '--to', folderWith({})])).code).toBe(0);
   for (const path of ['individual/Ada/hw.ipynb', 'individual/Bob/hw.ipynb'])
     expect(listSources(readFileSync(join(course, path), 'utf8'))).toEqual(listSources(files[path]));

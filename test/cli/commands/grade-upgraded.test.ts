@@ -15,6 +15,7 @@ shareGrader();
 const STORED = {
   ...readPackedFile<Record<string, string>>('1c8770e7', 'guessed-grades.json.gz'),
   ...readPackedFile<Record<string, string>>('8c1652e5', 'graded-courses.json.gz'),
+  recorded: readPackedFile<string>('c72dd2c6', 'graded-course.json.gz'),
 };
 
 function openCourse(name: string) {
@@ -164,4 +165,29 @@ Participant 2,jon,No submission,9.00,10.00,-,-
 `;
   await grade({ 'sheet.csv': worksheet }, '--students', 'sheet.csv', '--moodle', 'filled.csv');
   expect(csvParse(read('filled.csv')).map((row) => row.Grade)).toEqual(['10', '']);
+});
+
+describe('a course that 3.0.0 has graded', () => {
+  test.each(['stay', 'are gone before the upgrade', 'are gone after it'])(
+    'keeps its grades if its files %s',
+    async (when) => {
+      const { folder, stored, read, grade } = openCourse('recorded');
+      if (when === 'are gone after it') await grade();
+      if (when !== 'stay') rmSync(join(folder, 'submitted'), { recursive: true });
+      for (const _ of ['first run', 'second run']) {
+        const { stderr } = await grade();
+        expect(csvParse(read('results/totals.csv'))).toEqual(
+          expect.arrayContaining(csvParse(stored['results/totals.csv'] ?? '')),
+        );
+        expect(stderr).not.toContain('have changed');
+        expect(stderr.includes('their files are gone: 6')).toBe(when !== 'stay');
+      }
+      // Bob's extension removes one of two late days. Cy's answer gets its mark, and is two days late.
+      await grade({
+        'overrides.csv': `${read('overrides.csv')}Bob Renn,quiz,,,1,,\nCy Dorn,quiz,#A.2,1,,,\n`,
+      });
+      expect(read('results/totals.csv')).toContain('bob@uni.example,4,2.25,6.25');
+      expect(read('results/totals.csv')).toContain('cy@uni.example,0,4,4');
+    },
+  );
 });

@@ -46,7 +46,7 @@ test('grade applies late penalties, and its report shows answers that differ onl
     [submission('eve')]: notebook(acceptor.replace('<= me.promised', '< me.promised + 1')),
   });
   expect(await called(['grade', 'course', '--canvas', 'canvas.csv', '--workers', '1'], folder)).toMatchObject(
-    { code: 0, stderr: expect.stringMatching(/canvas.csv has empty cells.* Import it only into/) },
+    { code: 0, stderr: expect.stringMatching(/canvas.csv leaves out .*: zoe\./) },
   );
   const read = (path: string) => readFileSync(join(folder, path), 'utf8');
   expect(
@@ -62,7 +62,6 @@ Points Possible,,,,,5
 ada,,,ada,,5
 bob,,,bob,,2.5
 eve,,,eve,,5
-zoe,,,zoe,,
 `);
   expect(read('course/results/students/bob.html')).toContain('3 days late: 2.5 points after the penalty.');
   const report = read('course/results/class.html');
@@ -265,7 +264,7 @@ test('the totals for Moodle come with the condition for importing them, while an
     'source/a/a.ipynb': notebook(attack),
     'submitted/ada/a.ipynb': notebook(attack),
   });
-  expect((await called(['grade', '.'], folder)).stderr).toMatch(/totals.csv has - .* Import it only into/);
+  expect((await called(['grade', '.'], folder)).stderr).toMatch(/Do not import .*totals.csv yet/);
   expect((await called(['grade', '.', '--notebook', 'a'], folder)).stderr).not.toContain('Import');
 });
 

@@ -261,7 +261,6 @@ describe('students', () => {
       'smithbob_5177,5177,,,,2,2',
       'anon_Ab3xZ,,,anon_Ab3xZ,,2,0',
       'anon_ab3xz,,,anon_ab3xz,,0,0',
-      'smithbob_5178,5178,,,,,0',
     ]);
     expect(gradebook.warningText).toContain('Canvas marks these as late');
     expect(new Set([...nameStudentPages(gradebook).values()].map((name) => name.toLowerCase())).size).toBe(4);
@@ -358,7 +357,7 @@ describe('manual grade overrides', () => {
     expect(formatGradesCsv(gradebook.grades)).toContain('\nida,generals,4.1,,2,by hand,');
     expect(JSON.parse(formatGradesJson(gradebook.grades))[0].points).toBeNull();
     expect(gradebook.totals).toEqual(['ida,-,-,#4.1']);
-    expect(formatCanvasCsv(gradebook)).toContain('\nida,,,ida,,\n');
+    expect(formatCanvasCsv(gradebook)).not.toContain('ida');
     expect(renderStudentPage('ida', gradebook)).toContain('Answers worth 2 more await your teacher.');
   });
 
@@ -382,7 +381,7 @@ describe('manual grade overrides', () => {
     ['a full mark', wrong, '2\nida,generals,,,,3', 'set by teacher (2 of 2 points).', '3 days late: 1.4'],
     ['a partial mark', flagged, '1.5', 'set by teacher (1.5 of 2 points).', '5 days late: 0.75'],
     ['a lowered grade', generals, '1', 'set by teacher (1 of 2 points).', '5 days late: 0.5'],
-    ['a mark of zero', generals, '0', 'set by teacher (0 of 2 points).', '5 days late: 0'],
+    ['a mark of zero', generals, '0', 'set by teacher (0 of 2 points).', undefined],
     [
       'a mark that is lost',
       wrong,
@@ -399,7 +398,7 @@ describe('manual grade overrides', () => {
     const text = renderStudentPage('ida', gradebook).replace(/<[^>]*>/g, '');
     const [, feedback = ''] = text.split(/Assignment 4\.\d/);
     expect(feedback).toContain(mark);
-    expect(/\n(.*) points after the penalty/.exec(feedback)?.[1]).toBe(penalty);
+    expect(/\n(.*) points? after the penalty/.exec(feedback)?.[1]).toBe(penalty);
     expect(formatGradesJson(gradebook.grades)).not.toContain('BeforePenalty');
   });
 

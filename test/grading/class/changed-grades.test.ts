@@ -72,7 +72,7 @@ test('a move to another group is announced with the files of both groups', async
   ]);
 });
 
-test('grades follow a student whom the roster renames, and those of a removed student are announced', async () => {
+test('grades follow a student whom the roster renames, and those of a removed student stay', async () => {
   const { folder, grade, write } = createEssayCourse({
     ...SOLVED,
     'submitted/bob/hw.ipynb': createCopy(solve),
@@ -83,8 +83,7 @@ test('grades follow a student whom the roster renames, and those of a removed st
   write(ADA, createCopy());
   const { changes, students } = await grade({ students: join(folder, 'class.csv') });
   expect(changes.filter(({ id }) => id === 'E.1')).toMatchObject([
-    { student: students[0]?.name, before: 4, after: 0 },
-    { student: 'bob', before: 4, after: 'no grade' },
+    { student: students.find(({ entry }) => entry)?.name, before: 4, after: 0 },
   ]);
 });
 

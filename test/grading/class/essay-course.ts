@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect } from 'vitest';
 import { renderClassPage } from '../../../src/grading/gradebook/class-page.js';
 import { type ClassOptions, gradeClass } from '../../../src/grading/gradebook/grade-class.node.js';
-import { collapseGroups, isFinal } from '../../../src/grading/gradebook/gradebook.js';
+import { isFinal } from '../../../src/grading/gradebook/gradebook.js';
 import { stampRelease } from '../../../src/updates/release-stamp.js';
 import { grader } from './stand-in.js';
 import { type Files, notebook } from './support.js';
@@ -86,7 +86,7 @@ export const third = writtenAnswer({ id: 'E.3', points: 4, rubric: 'Says how.' }
   async function grade(options: ClassOptions = {}) {
     const results = await gradeClass(join(course.folder, 'submitted'), { grader, ...options });
     await results.recordAnswers(expect.fail);
-    const render = (grades = collapseGroups(results)): string =>
+    const render = (grades = results.grades): string =>
       renderClassPage(
         { ...results, grades },
         {

@@ -182,7 +182,7 @@ describe('a card', () => {
     handIn('ada/a', 0, answer('First.'));
     rmSync(join(folder, 'submitted/ada/b'), { recursive: true });
     await mark(2, 0);
-    handIn('ada/b', 'unknown', answer('Second.'));
+    handIn('ada/b', 'unknown', answer('Third.'));
     expect((await grade()).readNotes(4, 1)).toEqual([
       "Your points are worth at most 4, but the days late are still unknown. The earlier mark is worth 2. This may lower the student's grade, which is 2.",
     ]);

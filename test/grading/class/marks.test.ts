@@ -255,7 +255,7 @@ describe('a draft and a final version in one submission', () => {
       const gradebook = await grade();
       for (const page of [renderClass(gradebook), renderStudentPage('ada', gradebook)]) {
         const versions = page.matchAll(
-          /class="file">ada\/(?:old\/)?([^<]*)<\/p>\s*<div class="answer"><p[^>]*>(\w+)/g,
+          /class="file">ada\/(?:old\/)?([^<]*)<\/p>\s*<div class="answer"><p\b[^>]*>(\w+)/g,
         );
         expect(Array.from(versions, ([, file, answer]) => `${answer} ${file}`).sort()).toEqual([
           'Draft hw.ipynb',

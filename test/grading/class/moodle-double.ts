@@ -52,6 +52,8 @@ export interface Participant {
   readonly grade?: number | undefined;
   readonly graded?: string | undefined;
   readonly isLocked?: boolean;
+  /** The teacher's feedback, as HTML. */
+  readonly comment?: string;
 }
 
 /** It is a group assignment if any participant has a group. */
@@ -60,6 +62,10 @@ export interface Assignment {
   readonly maximum: number;
   readonly language?: Language;
   readonly due?: string;
+  /** The decimals with which grades are shown. Default: 2. */
+  readonly decimals?: number;
+  /** Version 5.3 takes a grade of 0 for an empty cell. */
+  readonly version?: '5.3';
   /** What the teacher may see of a student. Default: `address`, with the name. */
   readonly identity?: 'address' | 'name' | 'blind';
 }
@@ -89,12 +95,15 @@ const getTitle = (language: Language, column: Column): string =>
 const getPrefix = (language: Language): string => LANGUAGES[language].words.split('|')[0] as string;
 const hasGroups = (participants: readonly Participant[]): boolean => participants.some(({ group }) => group);
 
+const COMMENTS = 'Feedback comments';
+
 export function downloadWorksheet({
   participants,
   maximum,
   due,
   language = 'en',
   identity = 'address',
+  decimals = 2,
 }: Assignment): string {
   const [prefix, submitted, missing, extended, yes, no] = LANGUAGES[language].words.split('|');
   const formats = [{ dateStyle: 'full' } as const, { timeStyle: 'short' } as const].map(
@@ -103,7 +112,7 @@ export function downloadWorksheet({
   const formatTime = (time: string | undefined) =>
     time && formats.map((one) => one.format(new Date(time))).join(', ');
   const formatGrade = (grade: number | undefined) =>
-    grade?.toLocaleString(language, { minimumFractionDigits: 2 });
+    grade?.toLocaleString(language, { minimumFractionDigits: decimals, maximumFractionDigits: decimals });
   const hidden = [
     ...{ address: [], name: ['email'], blind: ['name', 'email'] }[identity],
     ...(participants.some(({ override }) => override) ? [] : ['opens', 'due', 'cutOff']),
@@ -125,9 +134,10 @@ export function downloadWorksheet({
       submitted: formatTime(one.submitted) ?? '-',
       graded: formatTime(one.graded) ?? '-',
     };
-    return columns.map((column) => cells[column] ?? '');
+    // The download has a comment only as plain text.
+    return [...columns.map((column) => cells[column] ?? ''), one.comment?.replace(/<.*?>/g, '') ?? ''];
   });
-  return `\ufeff${csvFormatRows([columns.map((column) => getTitle(language, column)), ...rows])}\n`;
+  return `\ufeff${csvFormatRows([[...columns.map((column) => getTitle(language, column)), COMMENTS], ...rows])}\n`;
 }
 
 /** Names a participant's folder in the download of submissions. */
@@ -160,7 +170,7 @@ function readTime(text: string): number {
 
 /** Runs "Upload grading worksheet", and returns each participant's grade afterwards. */
 export function uploadWorksheet(
-  { participants, maximum, language = 'en' }: Assignment,
+  { participants, maximum, version, language = 'en' }: Assignment,
   text: string,
 ): (number | undefined)[] {
   const [header = [], ...rows] = csvParseRows(text.replace(/^\ufeff/, ''));
@@ -178,9 +188,20 @@ export function uploadWorksheet(
     const grade = Number.parseFloat(cell.replace(decimalMark, '.'));
     const isOutdated =
       participant.graded !== undefined && Date.parse(participant.graded) > readTime(time) + 60_000;
-    if (!isOutdated && grade >= 0 && grade <= maximum) grades.set(participant, grade);
+    const isSkipped = isOutdated || (grade === 0 && version === '5.3');
+    if (!isSkipped && grade >= 0 && grade <= maximum) grades.set(participant, grade);
   }
   return [...grades.values()];
+}
+
+/** Returns each participant's comment after "Upload grading worksheet", which stores any that differs. */
+export function uploadComments({ participants }: Assignment, text: string): (string | undefined)[] {
+  const [header = [], ...rows] = csvParseRows(text);
+  return participants.map(
+    ({ id, comment }) =>
+      rows.find(([cell = '']) => cell.replace(/\D/g, '') === String(id))?.[header.indexOf(COMMENTS)] ??
+      comment,
+  );
 }
 
 /** Runs "Upload multiple feedback files in a zip", and returns the text that each participant can then read. */

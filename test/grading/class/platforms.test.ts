@@ -120,7 +120,7 @@ describe('group submissions', () => {
         { [`${name}_5176_90210_a.ipynb`]: solved },
         { ...DUE, ...canvasRoster() },
       );
-      expect(listCanvas(gradebook)).toEqual(['5176,5', '5177,', '5178,']);
+      expect(listCanvas(gradebook)).toEqual(['5176,5']);
       expect(gradebook.warningText).toContain(`members are unknown: ${name}_5176.`);
     },
   );
@@ -253,7 +253,7 @@ describe("an untouched copy in an earlier week's upload", () => {
       { 'roster.csv': createWorksheet(lines, '2.00') },
       { notebooks: ['paxos'] },
     );
-    expect(fill(gradebook).grades).toEqual(['', '2']);
+    expect(fill(gradebook).grades).toEqual(['2']);
   });
 });
 
@@ -315,7 +315,7 @@ describe("Moodle's grading worksheet", () => {
     'leaves the grade pending for the ambiguous or unreadable time %s',
     async (time) => {
       const gradebook = await gradeAnn({ time });
-      expect(fill(gradebook).grades).toEqual(['']);
+      expect(fill(gradebook).grades).toEqual([]);
       expect(gradebook.grades[0]).toMatchObject({ lateUnknown: expect.stringContaining('line 2') });
       expect(gradebook.grades[0]?.late).toBeUndefined();
     },
@@ -345,7 +345,7 @@ describe("Moodle's grading worksheet", () => {
     );
   });
 
-  test('is filled in with final grades only, and keeps its other cells', async () => {
+  test('is filled in with final grades only, and keeps the other cells before the comments', async () => {
     const lines = [
       {
         id: 501,
@@ -368,7 +368,8 @@ describe("Moodle's grading worksheet", () => {
     );
     const { text } = fill(gradebook);
     const expected = lines.map((line, i) => ({ ...line, grade: ['4.5', '', '0', '', ''][i] as string }));
-    expect(csvParseRows(text)).toEqual(csvParseRows(createWorksheet(expected).slice(1)));
+    const rows = csvParseRows(createWorksheet(expected.filter(({ grade }) => grade)).slice(1));
+    expect(csvParseRows(text)).toEqual(rows.map((row) => row.slice(0, -1)));
     expect(gradebook.warningText).toContain('Moodle has a submission of Ed Eng');
   });
 
@@ -497,7 +498,7 @@ describe("a notebook in a later week's download", () => {
   test('awaits its days late if it is better than the one that was on time', async () => {
     const submitted = createWeeks(generals, solved);
     const options = { notebooks: ['generals'] };
-    expect(listCanvas(await grade(submitted, DEADLINE, options))).toEqual(['5176,', '5177,5']);
+    expect(listCanvas(await grade(submitted, DEADLINE, options))).toEqual(['5177,5']);
     const others = { ...DEADLINE, 'overrides.csv': `${HEADER}ableann,generals,,,,7\n` };
     expect(listCanvas(await grade(submitted, others))).toEqual(['5176,2.9,2', '5177,5,2']);
   });

@@ -468,7 +468,7 @@ describe('a class that hands in whole folders', () => {
     const { folder, grade } = uploadWeeks(LATER);
     expect((await grade()).points).toEqual([2, 1.5, 2]);
     rmSync(join(folder, 'submitted/week 1'), { recursive: true });
-    expect((await grade()).points).toEqual([1, 1.5, 2]);
+    expect((await grade()).points).toEqual([2, 1.5, 2]);
   });
 });
 

@@ -6,7 +6,8 @@ import { unzipSync } from 'fflate';
 import { expect, test } from 'vitest';
 import { type Cell, getSource } from '../../../src/jupyter/notebook.js';
 import { listFiles } from '../../../src/util/release-files.node.js';
-import { called } from '../../cli/run-cli.js';
+import { called, root } from '../../cli/run-cli.js';
+import { readPackedFile } from '../../support/releases.js';
 import { shareGrader } from '../../support/shared-grader.js';
 import { folderWith } from '../../support/temp-folder.js';
 import { code, text } from '../../updates/sample-notebooks.js';
@@ -19,6 +20,7 @@ import {
   edit,
   FORMULA,
   fill,
+  releaseConfirmed,
   SNAPSHOTS,
 } from './edited-course.js';
 
@@ -42,6 +44,13 @@ test.each<[string, Edit]>([
   ['a section named Solution', note(`### Solution\n\n${FORMULA}`)],
   ['text above a new heading', note(`${FORMULA}\n\n## More`)],
   ['a fence with a line like a heading', note(`\`\`\`python\n# Python\n${FORMULA}\n\`\`\``)],
+  ['a cell below a heading', note(`### Marking notes\n\n${FORMULA}`)],
+  ["the chapter's end", append(text('mine', FORMULA))],
+  [
+    'the title',
+    (cells) =>
+      cells.map((cell, i) => (i === 0 ? { ...cell, source: `${getSource(cell)}\n\n${FORMULA}` } : cell)),
+  ],
   ['a raw cell', insertBelow(CHECK, { cell_type: 'raw', source: FORMULA })],
   ['a hint of the question', edit('**1.2 (', (source) => `${source}\n\n${FORMULA}`)],
   ["a comment in the figure's cell", edit('// Your figure', (source) => `${source}\n// ${FORMULA}`)],
@@ -58,7 +67,7 @@ test.each<[string, Edit]>([
   expect([code, course.has('students')]).toEqual([2, false]);
 });
 
-test('marked solutions, comments, new points and edits away from the questions need no confirmation', async () => {
+test('marked solutions, comments and new points need no confirmation', async () => {
   const course = await createCourse(SNAPSHOTS, '--own-cases');
   const block = `// BEGIN SOLUTION\n// ${FORMULA}\n// END SOLUTION`;
   for (const change of [
@@ -66,7 +75,6 @@ test('marked solutions, comments, new points and edits away from the questions n
     edit('// Your figure', (source) => `${source}\n${block}`),
     edit('**1.2 (', (source) => `<!-- ${FORMULA} -->\n${source.replace('2 points', '30 points')}`),
     edit('**Answer 1.3', (source) => `${source}\n\n<!-- ${FORMULA} -->`),
-    edit('# 01', (source) => `${source}\n\nWelcome.`),
     insertBelow(
       CHECK,
       code('block', block),
@@ -74,15 +82,68 @@ test('marked solutions, comments, new points and edits away from the questions n
       { ...code('tagged', `// ${FORMULA}`), metadata: { tags: ['remove-cell'] } },
       { ...text('markers', FORMULA), metadata: { tags: ['remove-cell'] } },
       text('folded', `<details><summary>Solution</summary>${FORMULA}</details>`),
-      text('section', '## A digression'),
-      text('digression', 'HTML has comments: `<!-- like this -->`.'),
+      text('model-answer', `<!-- BEGIN SOLUTION -->\n${FORMULA}\n<!-- END SOLUTION -->`),
     ),
   ])
     course.save(course.source, change);
   course.write('course/course.json', '{ "ownCases": true, "points": { "allRecorded": 30 } }');
   expect(await course.release()).toMatchObject({ code: 0, stderr: '' });
   expect(course.read(course.handout)).not.toContain(FORMULA);
-  expect(course.read(course.handout)).toContain('<!-- like this -->');
+  const ids = JSON.parse(course.read(course.handout)).cells.map(({ id }: Cell) => id);
+  for (const id of ['block', 'model-answer']) expect(ids).not.toContain(id);
+});
+
+test.each([`${FOLDER}/Untitled.ipynb`, 'course/source/notes.ipynb'])(
+  'the cells of %s stop the release',
+  async (path) => {
+    const course = await createCourse();
+    course.write(path, format(code('mine', `// ${FORMULA}`)));
+    expect(await course.release()).toMatchObject({ code: 2, stderr: expect.stringContaining(FORMULA) });
+  },
+);
+
+test("a handout keeps the workbook's folded solutions, but not one that the teacher has edited", async () => {
+  const course = await createCourse();
+  const count = (text: string): number => text.split('<summary>Solution').length - 1;
+  const all = count(readFileSync(join(root, 'notebooks', `${SNAPSHOTS}.ipynb`), 'utf8'));
+  expect(await course.release()).toMatchObject({ code: 0, stderr: '' });
+  expect(count(course.read(course.handout))).toBe(all);
+  course.save(
+    course.source,
+    edit('**Figure 1.3.**', (source) => source.replace('Solution</summary>', `$&${FORMULA}`)),
+  );
+  await course.releaseConfirmed();
+  expect(count(course.read(course.handout))).toBe(all - 1);
+  expect(course.read(course.handout)).not.toContain(FORMULA);
+});
+
+test('the sheets of an earlier edition need no confirmation, whether the course or the release makes them', async () => {
+  const name = `${SNAPSHOTS}.ipynb`;
+  const cwd = folderWith({
+    [name]: JSON.stringify(readPackedFile<object>('303dc9c1', 'notebooks.json.gz')[name]),
+  });
+  for (const [course, flags] of [
+    ['whole', []],
+    ['sheets', ['--sheets']],
+  ] as const) {
+    await called(['course', 'new', course, '--from', name, ...flags], cwd);
+    for (const more of [[], ['--sheets']])
+      expect(await called(['course', 'confirm', course, ...more], cwd)).toMatchObject({
+        code: 0,
+        stderr: '',
+      });
+  }
+});
+
+test("an earlier edition's notebook that no longer runs gets one warning", async () => {
+  const name = '06-paxos-algorithm.ipynb';
+  const notebook = readPackedFile<{ cells: Cell[] }>('8c1652e5', 'notebooks.json.gz')[name];
+  const cells = notebook?.cells.filter(
+    (cell) => cell.cell_type === 'code' && getSource(cell).includes('paxosCrash({'),
+  );
+  const cwd = folderWith({ [name]: JSON.stringify({ ...notebook, cells }) });
+  const { code, stderr } = await called(['course', 'release', name, '--to', 'students'], cwd);
+  expect([code, stderr.match(/earlier edition.*no longer runs/g)?.length]).toEqual([0, 1]);
 });
 
 test('one command confirms cells and files, and the next release asks only about what has changed', async () => {
@@ -91,7 +152,7 @@ test('one command confirms cells and files, and the next release asks only about
   course.write(`${FOLDER}/data/rates.csv`, 'loss\n0.1\n');
   course.write(`${FOLDER}/other.csv`, 'loss\n0.2\n');
   const first = (await course.release()).stderr;
-  expect(first).toMatch(/below question 1\.2.*Mind the loss.*Draw it.*data\/rates\.csv.*other\.csv/s);
+  expect(first).toMatch(/is new.*Mind the loss.*Draw it.*data\/rates\.csv.*other\.csv/s);
   await confirm(first, course.cwd);
   expect(await course.release()).toMatchObject({ code: 0, stderr: '' });
   expect(course.read(course.handout)).toContain('Draw it.');
@@ -105,7 +166,7 @@ test('one command confirms cells and files, and the next release asks only about
   const repeated = await called(/quorumlab (.*)/.exec(first)?.[1]?.split(' ') ?? [], course.cwd);
   expect(repeated).toMatchObject({ code: 2, stderr: expect.stringContaining('Nothing was confirmed') });
   const second = (await course.release()).stderr;
-  for (const changed of [FORMULA, 'rates.csv']) expect(second).toContain(changed);
+  for (const changed of ['- Draw it.', `+ ${FORMULA}`, 'rates.csv']) expect(second).toContain(changed);
   for (const same of ['Mind the loss', 'other.csv']) expect(second).not.toContain(same);
   expect(course.read(course.handout)).not.toContain(FORMULA);
 });
@@ -121,7 +182,7 @@ test('a release of sheets asks only about the cells on the sheets', async () => 
   expect((await course.release()).stderr).toContain(FORMULA);
 });
 
-test('a reworded question is released once the teacher has seen what its check or rubric tests', async () => {
+test('a reworded question is shown as a difference, and stays confirmed when its points change', async () => {
   const course = await createCourse();
   course.save(
     course.source,
@@ -132,10 +193,8 @@ test('a reworded question is released once the teacher has seen what its check o
     edit('**1.3 (', (source) => source.replace('Prove', 'Argue')),
   );
   const { stderr } = await course.release();
-  expect(stderr).toMatch(
-    /Question 1\.2 is reworded, but check\.allRecorded .*In a complete network.*In a ring/s,
-  );
-  expect(stderr).toMatch(/Question 1\.3 is reworded, .*rubric: "\w/);
+  expect(stderr).toMatch(/is changed.* - [^\n]*a complete network.* \+ [^\n]*a ring.*is changed.*Argue/s);
+  expect(stderr).not.toContain('<details>');
   await confirm(stderr, course.cwd);
   course.write('course/course.json', '{ "points": { "allRecorded": 5 } }');
   expect((await course.release()).code).toBe(0);
@@ -166,6 +225,9 @@ test("linked images reach a student's copy through a folder and a zip file, and 
   );
   const others = ['solved.svg', 'out/saved.svg', `${SNAPSHOTS}.slides.html`, 'backups/old.txt', '.DS_Store'];
   for (const path of [...images, ...others]) course.write(`${FOLDER}/${path}`, path);
+  const { stderr } = await course.release();
+  for (const path of images) expect(stderr).toContain(path);
+  await confirm(stderr, course.cwd);
   for (const to of ['students', 'students.zip']) {
     expect(await course.release(to)).toMatchObject({ code: 0, stderr: '' });
     await called(['update', to, '--to', `work-${to}`], course.cwd);
@@ -193,7 +255,7 @@ test("a file cannot replace another notebook's different file of the same name",
   course.write('course/source/next/cut.svg', 'another');
   expect((await course.release()).stderr).toContain('students would get both as cut.svg');
   course.write('course/source/next/cut.svg', 'one');
-  expect((await course.release()).code).toBe(0);
+  expect((await course.releaseConfirmed()).code).toBe(0);
 });
 
 const format = (...cells: Cell[]): string =>
@@ -246,7 +308,9 @@ test.each([
     const { code, stderr } = await createQuiz(definitions, checks).release();
     expect([code, stderr]).toEqual([2, expect.stringContaining('under `hidden`')]);
     const hidden = `checks: (f) => f(2) === 1, ${checks.replace('checks', 'hidden')}`;
-    expect(await createQuiz(definitions, hidden).release()).toMatchObject({ code: 0, stderr: '' });
+    expect(
+      await releaseConfirmed(['.', '--to', 'students'], createQuiz(definitions, hidden).cwd),
+    ).toMatchObject({ code: 0, stderr: '' });
   },
 );
 
@@ -255,7 +319,7 @@ test('a visible check may use helpers that pass only the visible checks', async 
     'const half = (n) => n / 2;',
     'checks: (f) => f(2) === half(2), hidden: (f) => f(4) === 6',
   );
-  expect(await quiz.release()).toMatchObject({ code: 0, stderr: '' });
+  expect(await releaseConfirmed(['.', '--to', 'students'], quiz.cwd)).toMatchObject({ code: 0, stderr: '' });
 });
 
 test("files go with each individual copy, also in Moodle's archive", async () => {

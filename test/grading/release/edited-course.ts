@@ -49,6 +49,8 @@ export async function createCourse(name = SNAPSHOTS, ...flags: string[]) {
     },
     release: (to = 'students', ...flags: string[]) =>
       called(['course', 'release', 'course', '--to', to, ...flags], cwd),
+    releaseConfirmed: (to = 'students', ...flags: string[]) =>
+      releaseConfirmed(['course', '--to', to, ...flags], cwd),
   };
 }
 
@@ -63,4 +65,12 @@ export async function confirm(refusal: string, cwd: string): Promise<void> {
 /** Confirms whatever a course's release would ask about. */
 export async function confirmAll(course: string): Promise<void> {
   await confirm((await called(['course', 'confirm', '.'], course)).stderr, course);
+}
+
+/** Runs `course release` as a teacher who agrees with whatever it shows. */
+export async function releaseConfirmed(args: string[], cwd: string): ReturnType<typeof called> {
+  const first = await called(['course', 'release', ...args], cwd);
+  if (!first.stderr.includes('course confirm')) return first;
+  await confirm(first.stderr, cwd);
+  return called(['course', 'release', ...args], cwd);
 }

@@ -88,14 +88,14 @@ test.each<[string, string, Edit, RegExp]>([
     `Otter's marker in ${JSON.stringify(source)}`,
     SNAPSHOTS,
     append(code('mine', source)),
-    /is a marker of Otter.*BEGIN SOLUTION/,
+    /have not confirmed.*BEGIN SOLUTION/s,
   ]),
-  ["Otter's marker in Markdown", SNAPSHOTS, append(text('mine', '**SOLUTION:** 12')), /is a marker of Otter/],
+  ["Otter's marker in Markdown", SNAPSHOTS, append(text('mine', '**SOLUTION:** 12')), /have not confirmed/],
   [
     "Otter's raw cell",
     SNAPSHOTS,
     append({ cell_type: 'raw', source: '# BEGIN QUESTION\nname: q1' }),
-    /is a marker of Otter/,
+    /have not confirmed/,
   ],
   [
     'an assignment that only the handout would lack',
@@ -157,39 +157,40 @@ test.each([
   `students/backups/${SNAPSHOTS}.ipynb.bak`,
 ])('a correction is released only once the answer in %s is gone', async (path) => {
   const course = await createCourse();
-  await course.release();
+  await course.releaseConfirmed();
   course.save(course.handout, solve, path);
   course.save(course.source, append(text('correction', 'A correction.')));
   for (const flags of [[], ['--git']])
-    expect((await course.release('students', ...flags)).stderr).toContain(
+    expect((await course.releaseConfirmed('students', ...flags)).stderr).toContain(
       `\n  ${join(path)}\nNothing was released.`,
     );
   expect(course.read(path)).toContain(FORMULA);
   expect(course.read(course.handout)).not.toContain('A correction.');
   rmSync(join(course.cwd, path));
-  expect((await course.release()).code).toBe(0);
+  expect((await course.releaseConfirmed()).code).toBe(0);
   expect(course.read(course.handout)).toContain('A correction.');
 });
 
 test('the command that a refusal names gives the teacher a copy that keeps answers through a correction', async () => {
   const course = await createCourse();
-  await course.release();
+  await course.releaseConfirmed();
   course.save(course.handout, solve);
-  const update = /quorumlab (update .*)/.exec((await course.release()).stderr)?.[1]?.split(' ') ?? [];
+  const update =
+    /quorumlab (update .*)/.exec((await course.releaseConfirmed()).stderr)?.[1]?.split(' ') ?? [];
   rmSync(join(course.cwd, course.handout));
-  await course.release();
+  await course.releaseConfirmed();
   expect((await called(update, course.cwd)).code).toBe(0);
   const copy = `work/course/${SNAPSHOTS}.ipynb`;
   course.save(copy, solve);
   course.save(course.source, append(text('correction', 'A correction.')));
-  expect((await course.release()).code).toBe(0);
+  expect((await course.releaseConfirmed()).code).toBe(0);
   await called(update, course.cwd);
   for (const part of [FORMULA, 'A correction.']) expect(course.read(copy)).toContain(part);
 });
 
 test("a release replaces a handout that was only run, adds a new notebook, and leaves the teacher's other files", async () => {
   const course = await createCourse();
-  await course.release();
+  await course.releaseConfirmed();
   const run: Edit = (cells) => [
     ...cells.map((cell) => (cell.cell_type === 'code' ? { ...cell, execution_count: 77 } : cell)),
     code('added-by-shift-enter', ''),
@@ -198,7 +199,7 @@ test("a release replaces a handout that was only run, adds a new notebook, and l
   const lecture = JSON.stringify({ cells: [text('title', '# Lecture')], metadata: {}, nbformat: 4 });
   writeFileSync(join(course.cwd, 'students/lecture.ipynb'), lecture);
   cpSync(join(root, 'notebooks/04-two-generals.ipynb'), join(course.cwd, 'course/source/next.ipynb'));
-  expect((await course.release()).code).toBe(0);
+  expect((await course.releaseConfirmed()).code).toBe(0);
   expect(course.read(course.handout)).not.toContain('added-by-shift-enter');
   expect([course.has('students/next.ipynb'), course.read('students/lecture.ipynb')]).toEqual([true, lecture]);
 });
@@ -207,8 +208,8 @@ test('a handout whose notebook has left the source stops a release of the whole 
   const course = await createCourse();
   const exam = 'course/source/exam/exam.ipynb';
   course.save(course.source, () => [text('question', 'The exam.')], exam);
-  await course.release();
-  expect((await course.release('students', '--sheets')).code).toBe(0);
+  await course.releaseConfirmed();
+  expect((await course.releaseConfirmed('students', '--sheets')).code).toBe(0);
   rmSync(join(course.cwd, exam));
   expect((await course.release()).stderr).toContain(
     `\n  ${join('students', 'exam.ipynb')}\nNothing was released.`,

@@ -45,6 +45,8 @@ export class MarkForm {
   private readonly problemLine: HTMLElement;
   private readonly worth: HTMLElement | null;
   private draft: Draft | undefined;
+  /** What the overrides file says, as far as this page knows. */
+  private filed: FieldValues;
 
   constructor(
     form: HTMLFormElement,
@@ -53,6 +55,7 @@ export class MarkForm {
     { run, overrides }: PageData,
   ) {
     this.item = item;
+    this.filed = item.filed;
     this.key = item.key;
     this.card = form.parentElement as HTMLElement;
     this.storage = storage;
@@ -66,6 +69,8 @@ export class MarkForm {
     form.addEventListener('click', ({ target }) => {
       if (!(target instanceof HTMLButtonElement)) return;
       if (target.name === 'quick') this.amount.value = target.value;
+      else if (target.name === 'theirs') this.fill(this.filed, item.filedVersion);
+      else if (target.name === 'mine') this.focusField();
       else if (item.earlier) this.fill(item.earlier, item.earlierVersion ?? this.chosen);
       this.amount.focus({ preventScroll: true });
       this.amount.dispatchEvent(new Event('input', { bubbles: true }));
@@ -78,13 +83,20 @@ export class MarkForm {
     return this.findProblem() !== '';
   }
 
+  /** Whether the file has got another mark since the draft was begun. The marker must decide between them. */
+  get hasConflict(): boolean {
+    const { draft, filed } = this;
+    if (draft?.state !== 'edited' || (filed.amount === '' && filed.comment === '')) return false;
+    return ![draft, ...draft.replaces].some((values) => this.isSame(values, filed));
+  }
+
   /** Whether points have been entered, but not the version that they are for. Such a mark cannot be saved. */
   get needsChoice(): boolean {
     return this.draft !== undefined && this.hasAmount && this.version !== null && this.chosen === undefined;
   }
 
   get isMarked(): boolean {
-    return this.hasAmount && !this.isInvalid && !this.needsChoice;
+    return this.hasAmount && !this.isInvalid && !this.needsChoice && !this.hasConflict;
   }
 
   private get hasAmount(): boolean {
@@ -105,10 +117,7 @@ export class MarkForm {
   restore(): void {
     const stored = this.readDraft();
     this.draft = stored && this.isCurrent(stored) ? stored : undefined;
-    this.fill(
-      this.draft ?? this.item.filed,
-      this.draft ? this.findVersion(this.draft) : this.item.filedVersion,
-    );
+    this.fill(this.draft ?? this.filed, this.draft ? this.findVersion(this.draft) : this.item.filedVersion);
     this.refresh();
     if (stored && !this.draft) {
       const entered = [stored.amount, stored.comment].filter(Boolean).join(', ');
@@ -134,7 +143,8 @@ export class MarkForm {
   /** Returns the edit of the overrides file, and a function to call once the file is saved. */
   prepareSave(): { readonly edit: DownloadedMark; readonly confirm: (state: Draft['state']) => void } {
     const draft = this.draft as Draft;
-    const { student, notebook, id, of, spellings, filed, earlier } = this.item;
+    const { student, notebook, id, of, spellings, earlier } = this.item;
+    const { filed } = this;
     const cells = this.formatCells(draft);
     if (of !== undefined)
       cells['answer id'] = cells.points || cells.comment ? formatAnswerId(draft.answerId) : '';
@@ -150,6 +160,21 @@ export class MarkForm {
       edit: { student, notebook, id, cells, replaces, isReopened, spellings, draftId: draft.id },
       confirm,
     };
+  }
+
+  /** Shows what the file has after a save, if somebody has edited this mark there. */
+  adopt(values: FieldValues): void {
+    const shown = { amount: this.amount.value, comment: this.comment?.value ?? '' };
+    if (this.state === 'edited' || this.isSame(values, shown)) return;
+    this.filed = values;
+    this.storage.write(this.key, undefined);
+    this.restore();
+  }
+
+  /** Makes the fields read-only. */
+  disable(): void {
+    for (const field of this.card.querySelectorAll(':scope > form :is(input, textarea, select, button)'))
+      field.setAttribute('disabled', '');
   }
 
   /** Compares a draft from the page of an earlier run with what this run has found in the overrides file. */
@@ -168,12 +193,16 @@ export class MarkForm {
   }
 
   private recordEdit(): void {
-    const { versions, filed } = this.item;
+    const {
+      filed,
+      item: { versions },
+    } = this;
     const { id, replaces } =
       this.draft && this.state !== 'edited' ? revise(this.draft) : (this.draft ?? this.beginDraft());
     const draft: Draft = {
       id,
-      replaces,
+      // The card has shown the other mark, so this edit may replace it.
+      replaces: this.hasConflict ? [...replaces, filed] : replaces,
       amount: this.amount.value,
       comment: this.comment?.value ?? '',
       answerId: joinAnswerIds(versions, this.chosen),
@@ -190,7 +219,10 @@ export class MarkForm {
   }
 
   private beginDraft(): Pick<Draft, 'id' | 'replaces'> {
-    return { id: createId(), replaces: [this.item.earlier ?? this.item.filed] };
+    return {
+      id: createId(),
+      replaces: [this.filed === this.item.filed ? (this.item.earlier ?? this.filed) : this.filed],
+    };
   }
 
   /** The drafts of pages up to 2.0.0 lack `id` and `replaces`. */
@@ -221,14 +253,31 @@ export class MarkForm {
     const message = problem || (this.needsChoice ? 'Choose the version that the points are for.' : '');
     // A screen reader repeats an alert each time that it is written.
     if (this.problemLine.textContent !== message) this.problemLine.textContent = message;
+    this.showConflict();
     this.version?.setAttribute('aria-invalid', String(this.needsChoice));
     this.showWorth();
     this.amount.setCustomValidity(problem);
     this.amount.setAttribute('aria-invalid', String(problem !== ''));
-    this.card.dataset.state = message ? 'invalid' : this.isMarked ? 'marked' : 'open';
+    this.card.dataset.state = message || this.hasConflict ? 'invalid' : this.isMarked ? 'marked' : 'open';
     const status = this.card.querySelector(':scope > header > .status') as HTMLElement;
     const saved = this.state === 'downloaded' ? 'Downloaded' : 'Saved';
     status.textContent = this.state === 'edited' ? 'Not saved' : this.isMarked ? saved : '';
+  }
+
+  private showConflict(): void {
+    this.card.querySelector(':scope > form > .conflict')?.remove();
+    if (!this.hasConflict) return;
+    const other = [this.filed.amount, this.filed.comment].filter(Boolean).join(', ');
+    const note = Object.assign(document.createElement('p'), { className: 'earlier conflict' });
+    const createButton = (name: string, textContent: string) =>
+      Object.assign(document.createElement('button'), { type: 'button', name, textContent });
+    note.append(
+      `The overrides file has got another mark since you entered yours: ${other}\n`,
+      createButton('theirs', 'Use that mark'),
+      ' ',
+      createButton('mine', 'Keep mine'),
+    );
+    this.problemLine.after(note);
   }
 
   private showWorth(): void {
@@ -278,7 +327,10 @@ export class MarkForm {
   }
 
   private isFiled(draft: Draft): boolean {
-    const { filed, filedVersion } = this.item;
+    const {
+      filed,
+      item: { filedVersion },
+    } = this;
     // The choice of a version means nothing without points.
     const chosen = this.version && filed.amount !== '' ? this.findVersion(draft) : undefined;
     return this.isSame(draft, filed) && (chosen === undefined || chosen === filedVersion);

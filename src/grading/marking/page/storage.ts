@@ -5,8 +5,22 @@ export class CourseStorage {
   private readonly prefix: string;
   private readonly unstored = new Map<string, unknown>();
 
-  constructor(course: string) {
-    this.prefix = `quorumlab-marks-1 ${course} `;
+  /** @param formerCourse another name of the course, whose values it takes over */
+  constructor(course: string, formerCourse = course) {
+    const [prefix, former] = [course, formerCourse].map((name) => `quorumlab-marks-1 ${name} `) as [
+      string,
+      string,
+    ];
+    this.prefix = prefix;
+    try {
+      for (const [key, value] of prefix === former ? [] : Object.entries(localStorage)) {
+        if (!key.startsWith(former)) continue;
+        localStorage.setItem(prefix + key.slice(former.length), value);
+        localStorage.removeItem(key);
+      }
+    } catch {
+      this.isDurable = false;
+    }
   }
 
   read<Value>(key: string): Value | undefined {

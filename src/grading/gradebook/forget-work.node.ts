@@ -1,0 +1,71 @@
+/* Removes a grade that was recorded by mistake. */
+import { writeFileAtomically } from '../../util/atomic-write.node.js';
+import { ArgumentError } from '../../util/errors.js';
+import { formatList } from '../../util/format-text.js';
+import { editOverrides } from '../settings/edit-overrides.js';
+import { addByteOrderMark, type Override } from '../settings/override-rows.js';
+import { findStudent } from '../settings/overrides.node.js';
+import { readText } from '../settings/read-text.node.js';
+import { listWork } from '../submissions/find-submissions.node.js';
+import type { ClassSurvey } from '../submissions/survey-class.node.js';
+import type { RecordedFile } from './recorded-files.node.js';
+
+/**
+ * Clears the rows of the overrides file that are about a student's files which are gone, in the chosen notebooks.
+ *
+ * @returns the records of all other files, and a note on what was removed
+ * @throws ArgumentError if the student has no such file
+ */
+export async function forgetWork(
+  text: string,
+  { students, selection, origins, replaced }: ClassSurvey,
+  overrides: readonly Override[],
+  path: string | undefined,
+): Promise<{ readonly files: RecordedFile[]; readonly note: string }> {
+  const name = findStudent(text, students);
+  const student = students.find((one) => one.name === name);
+  const own = listWork(
+    student?.uploads ?? students.flatMap(({ uploads }) => uploads.filter(({ group }) => group === name)),
+  );
+  const forgotten = own.filter(({ recorded }) =>
+    recorded?.notebooks.some((one) => selection?.includes(one) ?? true),
+  );
+  if (forgotten.length === 0)
+    throw new ArgumentError(
+      `${name} has no recorded grade whose file is gone${selection ? ` in ${formatList(selection)}` : ''}. Remove the file from the submissions, and repeat the command.`,
+    );
+  const others = own.filter((file) => !forgotten.includes(file));
+  const isLeaving = others.length === 0 && student?.entry === undefined;
+  const isObsolete = ({ notebook = '' }: Override): boolean =>
+    forgotten.some(({ recorded }) => recorded?.notebooks.includes(notebook)) &&
+    !others.some(({ handouts }) => handouts.some((one) => one.name === notebook));
+  // A student who stays in the class keeps an extension.
+  const cells = {
+    points: '',
+    'days late': '',
+    comment: '',
+    'answer id': '',
+    ...(isLeaving && { extension: '' }),
+  };
+  const edits = overrides
+    .filter((row) => row.student === name && (isLeaving || isObsolete(row)))
+    .map((row) => ({
+      ...row,
+      cells,
+      replaces: [
+        {
+          points: String(row.points ?? ''),
+          'days late': String(row.daysLate ?? ''),
+          comment: row.comment ?? '',
+        },
+      ],
+      spellings: [row.spelling],
+    }));
+  if (path !== undefined && edits.length > 0)
+    await writeFileAtomically(path, addByteOrderMark(editOverrides(readText(path), path, edits)));
+  const paths = new Set(forgotten.map((file) => file.path));
+  return {
+    files: [...replaced, ...[...origins].flatMap(([present, file]) => (paths.has(present) ? [] : file))],
+    note: `Removed the recorded grades of ${name} for ${formatList([...paths])}${edits.length > 0 ? `, and cleared their rows in ${path}` : ''}.`,
+  };
+}

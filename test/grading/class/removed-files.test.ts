@@ -1,0 +1,202 @@
+/* A course counts a file that it has graded as if it were still there. */
+import { readFileSync, renameSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { formatCanvasCsv } from '../../../src/grading/gradebook/gradebook-csv.js';
+import { renderStudentPage } from '../../../src/grading/gradebook/student-page.js';
+import { createCourse, generals, HEADER, moodle, paxos, regrade, solved } from './grade-class.js';
+import { downloadWorksheet, PROFILE_ZONE } from './moodle-double.js';
+import { grader } from './stand-in.js';
+import { type Files, writeFiles } from './support.js';
+import { createCourse as createWrittenCourse, homework } from './written-course.js';
+
+const SETTINGS = {
+  timeZone: 'UTC',
+  due: { generals: '2021-02-01', paxos: '2021-02-08' },
+  late: { lostPerDay: 0.1 },
+};
+const configure = (more = {}): Files => ({ 'course.json': JSON.stringify({ ...SETTINGS, ...more }) });
+const remove = (course: string, path: string): void =>
+  rmSync(join(course, 'submitted', path), { recursive: true });
+const move = (course: string, from: string, to: string): void =>
+  renameSync(join(course, 'submitted', from), join(course, 'submitted', to));
+const handIn = (folder: string, content: string, time: string): Files => ({
+  [`submitted/${folder}/hw.ipynb`]: content,
+  [`submitted/${folder}/timestamp.txt`]: time,
+});
+
+/** Ada has 5 points. Bob has the same file, two days late. */
+async function gradeFirstWeek(more = {}) {
+  const course = createCourse({}, { ...configure(more), 'class.csv': 'Name\nada\nbob\n' });
+  const files = {
+    ...handIn('ada', solved, '2021-02-01 10:00'),
+    ...handIn('bob', solved, '2021-02-03 10:00'),
+  };
+  expect((await regrade(course, files)).totals).toEqual(['ada,5,5', 'bob,4,4']);
+  return course;
+}
+
+test("clearing the submissions keeps the grades, although the next week's files have the same paths", async () => {
+  const course = await gradeFirstWeek();
+  for (const student of ['ada', 'bob']) remove(course, student);
+  writeFiles(course, {
+    ...handIn('ada', paxos, '2021-02-08 10:00'),
+    ...handIn('bob', paxos, '2021-02-09 10:00'),
+  });
+  for (const _ of ['first run', 'second run']) {
+    const { totals, changes, kept, recalled } = await regrade(course);
+    expect([totals, changes, kept]).toEqual([['ada,5,2,7', 'bob,4,1.8,5.8'], [], []]);
+    expect(recalled).toEqual([
+      expect.stringMatching(/^ada, generals: 5 of 5/),
+      expect.stringMatching(/^bob, generals: 4 of 5/),
+    ]);
+  }
+});
+
+test.each<[string, Files, number]>([
+  ['nothing', {}, 4],
+  ['an extension', { 'overrides.csv': `${HEADER}bob,generals,,,1\n` }, 4.5],
+  ['a waiver', { 'overrides.csv': `${HEADER}bob,generals,,,,0\n` }, 5],
+  ['a mark', { 'overrides.csv': `${HEADER}bob,generals,4.1,1\n` }, 3.2],
+  ['other points', configure({ points: { bothAttack: 10 } }), 4],
+])('the grade of a removed file follows a change of %s', async (_, files, points) => {
+  const course = await gradeFirstWeek();
+  remove(course, 'bob');
+  const results = await regrade(course, files);
+  expect(results.totals).toContain(`bob,${points},${points}`);
+  expect(renderStudentPage('bob', results)).toContain(`${points} of 5 points`);
+  expect(renderStudentPage('bob', results)).toContain('check.acknowledge(right)');
+});
+
+test('a grade outlasts a later copy of its notebook that no run has graded', async () => {
+  const course = await gradeFirstWeek();
+  await regrade(
+    course,
+    { 'submitted/bob/hw.ipynb': `${solved}\n`, 'submitted/bob/next.ipynb': paxos },
+    { notebooks: ['paxos'] },
+  );
+  remove(course, 'bob');
+  expect((await regrade(course, {}, { notebooks: ['generals'] })).totals).toContain('bob,4,4');
+});
+
+test('a grade that stayed under a stricter version also outlasts its file', async () => {
+  const course = await gradeFirstWeek();
+  const stricter: typeof grader = {
+    grade: async (job) =>
+      (await grader.grade(job)).map((one) => ({ ...one, verdict: 'wrong' as const, points: 0 })),
+  };
+  await regrade(course, {}, { grader: stricter });
+  remove(course, 'bob');
+  expect((await regrade(course, {}, { grader: stricter, regrade: true })).totals).toContain('bob,4,4');
+});
+
+test('an unmarked answer stays open, and can be read and marked without its file', async () => {
+  const { folder } = createWrittenCourse({ 'submitted/ada/hw.ipynb': homework('Any two intersect.') });
+  await regrade(folder);
+  remove(folder, 'ada');
+  const open = await regrade(folder);
+  expect(open.totals).toEqual(['ada,-,-,#W.2']);
+  expect(renderStudentPage('ada', open)).toMatch(/Why\?.*Any two intersect/s);
+  expect((await regrade(folder, { 'overrides.csv': `${HEADER}ada,hw,W.2,3\n` })).totals).toEqual(['ada,3,3']);
+});
+
+test('a removed PDF keeps its notebook open, until the notebook itself is there', async () => {
+  const course = createCourse({ 'ada/hw.ipynb': solved, 'bob/generals.pdf': '%PDF' });
+  await regrade(course);
+  remove(course, 'bob');
+  expect((await regrade(course)).totals).toContainEqual(expect.stringMatching(/^bob,-,-/));
+  const { totals, skipped } = await regrade(course, { 'submitted/bob/hw.ipynb': generals });
+  expect([totals, skipped]).toEqual([['ada,5,5', 'bob,2,2'], {}]);
+});
+
+test.each([
+  ['no roster', '{}', ['bob,3,3']],
+  ['a roster', '{ "students": "class.csv", "due": { "hw": "2021-02-01 UTC" } }', ['bob,3,3', 'ada,0,0']],
+])('with %s, a grade and its mark move with their file', async (_, settings, totals) => {
+  const { folder } = createWrittenCourse({
+    'course.json': settings,
+    'class.csv': 'Name\nada\nbob\n',
+    'submitted/ada/hw.ipynb': homework('Because.'),
+    'overrides.csv': `${HEADER}ada,hw,W.2,3\n`,
+  });
+  await regrade(folder);
+  move(folder, 'ada', 'bob');
+  for (const _ of ['first run', 'second run'])
+    expect(await regrade(folder)).toMatchObject({ totals, recalled: [] });
+});
+
+test.each([
+  [{}, ['ada,5,5']],
+  [{ students: 'class.csv' }, ['ada,5,5', 'bob,0,0']],
+])('forgetting removes a grade with its marks, once its file is gone (%j)', async (settings, totals) => {
+  const course = await gradeFirstWeek(settings);
+  await regrade(course, {
+    'overrides.csv': `${HEADER}ada,generals,4.1,2\nbob,generals,4.1,1,,,Close\nbob,generals,,,1\n`,
+  });
+  await expect(regrade(course, {}, { forget: 'bob' })).rejects.toThrow('Remove the file');
+  remove(course, 'bob');
+  expect((await regrade(course, {}, { forget: 'bob' })).totals).toEqual(totals);
+  expect(await regrade(course)).toMatchObject({ totals, recalled: [] });
+  expect(readFileSync(join(course, 'overrides.csv'), 'utf8')).toContain('ada,generals,4.1,2');
+});
+
+test('a new download from Canvas that lacks a student keeps her grade and her id', async () => {
+  const course = createCourse(
+    { 'submissions/ada_5101_901_hw.ipynb': solved, 'submissions/bob_5102_902_hw.ipynb': solved },
+    configure(),
+  );
+  await regrade(course);
+  remove(course, 'submissions/ada_5101_901_hw.ipynb');
+  move(course, 'submissions', 'submissions (1)');
+  const results = await regrade(course);
+  expect(formatCanvasCsv(results)).toContain('ada,5101,,,,5\nbob,5102,,,,5\n');
+  expect(results.recalled).toHaveLength(1);
+});
+
+test.each(['kept', 'cleared'])(
+  "the term's run needs no earlier worksheet if the downloads are %s",
+  async (how) => {
+    const course = createCourse({}, configure({ timeZone: PROFILE_ZONE }));
+    // Each is two days late, and Bob has an extension of one.
+    for (const [week, notebook, content, day] of [
+      [1, 'generals', solved, '03'],
+      [2, 'paxos', paxos, '10'],
+    ] as const) {
+      const submitted = `2021-02-${day}T15:00Z`;
+      const participants = [
+        { id: 10 * week, name: 'Ada Quill', submitted },
+        { id: 10 * week + 1, name: 'Bob Renn', submitted, extension: `2021-02-${day}T02:00Z` },
+      ];
+      const folder = how === 'kept' ? `week-${week}` : 'download';
+      const files = participants.map(({ id, name }) => [
+        `submitted/${folder}/${moodle(name, id)}/hw.ipynb`,
+        content,
+      ]);
+      const worksheet = { 'worksheet.csv': downloadWorksheet({ participants, maximum: 5 }) };
+      await regrade(
+        course,
+        { ...Object.fromEntries(files), ...worksheet },
+        { notebooks: [notebook], students: join(course, 'worksheet.csv') },
+      );
+      if (how === 'cleared') remove(course, folder);
+    }
+    expect(await regrade(course)).toMatchObject({
+      totals: ['Ada Quill,4,1.6,5.6', 'Bob Renn,4.5,1.8,6.3'],
+      kept: [],
+      changes: [],
+    });
+    const { totals } = await regrade(course, { 'overrides.csv': `${HEADER}Ada Quill,generals,4.1,1\n` });
+    expect(totals[0]).toBe('Ada Quill,3.2,1.6,4.8');
+  },
+);
+
+test.each([
+  'generals/solutions/generals.ipynb',
+  'generals/generals-Copy1.ipynb',
+  'generals/solved.ipynb',
+  'solutions/generals.ipynb',
+  'generals-solved.ipynb',
+])('a solved copy in source/%s does not stop grading', async (path) => {
+  const course = createCourse({ 'ada/hw.ipynb': solved }, { [`source/${path}`]: solved });
+  expect((await regrade(course, {}, { notebooks: ['generals'] })).totals).toEqual(['ada,5,5']);
+});
