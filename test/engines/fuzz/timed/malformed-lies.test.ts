@@ -46,6 +46,18 @@ describe('a protocol that lacks one check', () => {
     },
   );
 
+  /** These flaws let through only a wrong type, a null or a missing field. */
+  const needsMalformed = /be null|string of digits|be a list|only if (present|not null|it is a list)/;
+
+  test.each(
+    Object.entries(cases).filter(
+      ([flaw], i) => (runsReleaseTier || i % 8 === 0) && !needsMalformed.test(flaw),
+    ),
+  )('is broken by well-typed lies too if %s', (_, { flawed, property }) => {
+    const [verdict] = attack(flawed, property, 250_000, { malformed: undefined }).properties;
+    expect(verdict?.verdict).toBe('violated');
+  });
+
   test('survives once it has the check', () => {
     const controls = new Map(Object.values(cases).map(({ correct, property }) => [correct, property]));
     for (const [correct, property] of controls) {
