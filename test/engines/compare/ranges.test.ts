@@ -161,7 +161,8 @@ describe('what the reader sees', () => {
     );
     const worst = curve(rows, { x: 'traitors', y: 'spread highest' });
     expect(worst.rows.map((row) => row['spread highest'])).toEqual([0, 4]);
-    expect(worst.caption).toContain('Lowest and highest values are taken over all cases.');
+    expect(worst.caption).toContain('Lowest and highest values are taken over all cases');
+    expect(worst.caption).not.toContain('may exist');
   });
 
   test('a table has both ends beside the mean, and does not round them', () => {

@@ -1,6 +1,7 @@
 // @module-tag long
 /** A search never picks a node in `loyal`, and picks no other before all in `faulty`. */
 import { describe, expect, test } from 'vitest';
+import { formatFuzzing } from '../../../src/figures/narration/format-fuzzing.js';
 import {
   type AnyRole,
   always,
@@ -417,6 +418,12 @@ describe('captions and proofs name the restriction', () => {
       { byzantine: { 0: [] }, crash: 1 },
     ])
       expect(fuzz(spared, { ...SHORT, ...BROADCAST, faults }).loyal).toEqual([1]);
+  });
+
+  test('and a search that may pick the commander does not print its default, loyal', () => {
+    captureWarnings();
+    const found = fuzz(oralMessages({ nodes: 3 }), { ...SHORT, ...BROADCAST, faults: { byzantine: 1 } });
+    expect(formatFuzzing(found, null)).toMatch(/^oral-messages: nodes 3, depth 1, loss 0, seed 1\n/);
   });
 
   test('in a map, a sweep, and the result of verify', () => {
