@@ -339,7 +339,7 @@ test('nbgrader hands out linked images, and edits and data once they are confirm
     [`source/${NAME}/data.csv`]: 'loss\n0.1\n',
   });
   const refusal = await run(`try generate_assignment ${NAME}`);
-  expect(refusal).toMatch(/Question 4\.3 is reworded.*The file data\.csv/s);
+  expect(refusal).toMatch(/is changed.*\*\*4\.3 .*\+ !\[A cut.*The file data\.csv/s);
   expect(existsSync(join(course, 'release'))).toBe(false);
   await confirm(refusal, course);
   await run(`generate_assignment ${NAME}`);

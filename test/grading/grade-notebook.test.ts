@@ -337,7 +337,7 @@ describe('when the grader knows the notebook that was handed out,', () => {
       { source: 'const mine = () => todo();', id: 'a' },
       'check.bothAttack(mine);',
     ]);
-    const own = { handouts: [recordHandout({ name: 'h', assignments: [], cells, released: cells })] };
+    const own = { handouts: [recordHandout({ name: 'h', cells, released: cells })] };
     const answer = { source: `const renamed = ${FORMULA};`, id: 'a' };
     expect(await gradeSources([EXTRA, answer], own)).toMatchObject([{ verdict: 'by hand' }]);
   });

@@ -174,7 +174,7 @@ test.each<[string, (source: string) => string]>([
 async function gradeChapters(folder: Folder): Promise<Record<string, number>> {
   const toCells = (notebook: Notebook) => parseNotebookCells(Buffer.from(JSON.stringify(notebook)));
   const handouts = Object.entries(current).map(([name, notebook]) =>
-    recordHandout({ name, assignments: [], cells: toCells(notebook), released: toCells(notebook) }),
+    recordHandout({ name, cells: toCells(notebook), released: toCells(notebook) }),
   );
   const earned: Record<string, number> = {};
   for (const [name, notebook] of Object.entries(folder)) {

@@ -56,8 +56,7 @@ export function recallFiles(
   const missing = recorded.filter((one) => !matched.has(one));
   // Students give each week's notebook the same name.
   const isReplacedBy = (old: RecordedFile, file: SubmittedFile): boolean =>
-    !origins.has(file.path) &&
-    (old.kind !== 'notebook' || old.assignments.some(({ id }) => hasAssignment(file, id)));
+    !origins.has(file.path) && (old.kind !== 'notebook' || isSameNotebook(old, file));
   const isReplaced = (old: RecordedFile): boolean =>
     byPath.get(getPath(old))?.some((file) => isReplacedBy(old, file)) === true;
   // A teacher removes a PDF or a damaged file once the notebook itself is there.
@@ -79,6 +78,11 @@ export function recallFiles(
     origins: new Map([...origins, ...recalled.map((file) => [file.path, file.recorded] as const)]),
   };
 }
+
+/** An update may have moved all of a notebook's assignments, so its name counts too. */
+const isSameNotebook = (old: RecordedFile, file: SubmittedFile): boolean =>
+  old.assignments.some(({ id }) => hasAssignment(file, id)) ||
+  old.notebooks.some((name) => name === file.stamp || name === file.editions[0]?.notebook);
 
 /** Pairs files with their records one to one, because two students may hand in identical files. */
 function matchRecords(

@@ -94,7 +94,8 @@ function formatDifference(old: readonly string[], lines: readonly string[]): str
     ...old.filter((line) => !lines.includes(line)).map((line) => `- ${line}`),
     ...lines.filter((line) => !old.includes(line)).map((line) => `+ ${line}`),
   ].filter((line) => line.trim().length > 1);
-  return changes.length > 0 && old[0] === lines[0] ? [`| ${lines[0]}`, ...changes] : changes;
+  const [first = ''] = old;
+  return changes.length > 0 && lines.includes(first) ? [`| ${first}`, ...changes] : changes;
 }
 
 const nameCell = (file: string, id: string): string => `${getNotebookName(file)} ${id}`;

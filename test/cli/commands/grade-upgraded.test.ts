@@ -12,7 +12,7 @@ import { called } from '../run-cli.js';
 
 shareGrader();
 
-const STORED = {
+const STORED: Record<string, Record<string, string>> = {
   ...readPackedFile<Record<string, string>>('1c8770e7', 'guessed-grades.json.gz'),
   ...readPackedFile<Record<string, string>>('8c1652e5', 'graded-courses.json.gz'),
   recorded: readPackedFile<string>('c72dd2c6', 'graded-course.json.gz'),

@@ -129,9 +129,8 @@ test("exports have only the teacher's own marks until the check is repaired", as
   expect(output).toContain('was 2, now open');
   expect(grades).toMatch(/ada,week,A\.1,,2,by hand.*bob,week,A\.1,1,2,set by teacher/s);
   expect(totals).toMatch(/^ada,-/m);
-  expect(canvas).toMatch(/^ada,\D*$/m);
-  // The file is right for an assignment without grades of the teacher's own, which the grader cannot know.
-  expect(output).toContain("Canvas's import erases the grade of such a cell");
+  expect(canvas).not.toContain('ada');
+  expect(output).toMatch(/whose total is open: ada/);
   expect(read('class.html')).toContain('Confidential');
   expect(read('students/ada.html')).toContain('Awaits your teacher');
   expect(read('students/ada.html')).not.toContain('Confidential');
