@@ -15,6 +15,7 @@ import { VERDICT_TYPE } from '../../src/notebook/display-feedback.js';
 import { called, quorumlab, root } from '../cli/run-cli.js';
 import { notebooks } from '../notebooks/load-notebooks.js';
 import { shareGrader } from '../support/shared-grader.js';
+import { confirm } from './release/edited-course.js';
 import { answerCell, STUDENTS, type Student, WRITTEN_ANSWER } from './stub-answers.js';
 
 /** Where a copy comes from: `npm start`, or `course release` without and with `--sheets`. */
@@ -76,8 +77,13 @@ export function setUpWorkbookCourse(
       for (const path of files.filter((file) => file.endsWith('.ipynb')).map((file) => join(source, file)))
         writeFileSync(path, readFileSync(path, 'utf8').replace(/"# (Lab \d: )?/, `$&${CORRECTION}`));
     }
-    for (const origin of origins.filter((one) => one !== 'start'))
+    for (const origin of origins.filter((one) => one !== 'start')) {
+      await confirm(
+        (await called(['course', 'confirm', ...HAND_OUT[origin].slice(2)], folder)).stderr,
+        folder,
+      );
       await succeed(...HAND_OUT[origin], '--to', `corrected-${origin}`);
+    }
   });
 
   const readRelease = (origin: Origin, file: string): Notebook => readJson(folder, origin, file);
