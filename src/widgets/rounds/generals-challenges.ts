@@ -20,7 +20,7 @@ const general = inRounds({
       // A lieutenant who is not heard counts for retreat.
       const attack = heard.slice(1).filter((order) => order === 'attack').length;
       const retreat = node.nodes - 1 - attack;
-      me.lieutenants = `${attack} for attack, ${retreat} against${attack === retreat ? ': a tie means retreat' : ''}`;
+      me.lieutenants = `${attack} for attack and ${retreat} against${attack === retreat ? ': a tie means retreat' : ''}`;
       node.decide(attack > retreat ? 'attack' : 'retreat');
     }
   },

@@ -354,6 +354,11 @@ describe('refusals', () => {
     expect(() => tolerance(() => generals(inLockstep), grid, BROADCAST)).toThrow(advice);
   });
 
+  test('positions in a grid get the form that works', () => {
+    expect(() => compare(phaseKing, { nodes: 4, traitor: [0, 1] })).toThrow('faulty: [position]');
+    expect(() => compare(phaseKing, { traitors: [[3], [0]] as never })).toThrow('faulty: [position]');
+  });
+
   test('a node in both lists, or in none of the system', () => {
     expect(() => generals(inLockstep, { loyal: [1], faulty: [1] })).toThrow(/Node 1 is in both/);
     expect(() => generals(inLockstep, { loyal: [3] })).toThrow(/Each node in `loyal`/);
@@ -424,6 +429,11 @@ describe('captions and proofs name the restriction', () => {
     captureWarnings();
     const found = fuzz(oralMessages({ nodes: 3 }), { ...SHORT, ...BROADCAST, faults: { byzantine: 1 } });
     expect(formatFuzzing(found, null)).toMatch(/^oral-messages: nodes 3, depth 1, loss 0, seed 1\n/);
+  });
+
+  test('and a search without properties says that it has checked none', () => {
+    captureWarnings();
+    expect(formatFuzzing(fuzz(oralMessages({ nodes: 3 }), SHORT), null)).toContain('No property was checked');
   });
 
   test('in a map, a sweep, and the result of verify', () => {

@@ -3,7 +3,7 @@
  *
  * Other tests compare the engines with oracles, which show that a result is valid. These show that it is still the same
  * one, because users store seeds and counterexamples. The files in `record/` are therefore the program's own output,
- * taken from commit bfe19fcd. The first two cases of `fuzz-traitors` are newer: they include traitors that recite.
+ * taken from commit bfe19fcd. `fuzz-traitors` is newer: its traitors recite, and send only well-typed messages.
  * `sample-machines` and `compare` were taken from commit 66877d8b. The digests of the runs in `sample-generated` include
  * `duplicatedAt`, which those commits did not set. The tests run the built package, because only there do machines run in place.
  *
