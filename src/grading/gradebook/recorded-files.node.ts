@@ -67,7 +67,11 @@ export function recallFiles(
       ?.some((file) => old.assignments.some(({ id }) => hasAssignment(file, id))) === true;
   const gone = missing.filter((old) => !isReplaced(old) && !isSuperseded(old));
   const batch = fingerprint(recorded.map(({ hash }) => hash));
-  const recalled = gone.map((old) => restoreFile(old, batch, byPath.has(getPath(old))));
+  const sharing = groupBy(gone, getPath);
+  const recalled = gone.map((old) => {
+    const same = sharing.get(getPath(old)) ?? [];
+    return restoreFile(old, batch, byPath.has(getPath(old)) || same.length > 1 ? labelPath(old, same) : old.path);
+  });
   const timestamps = groupBy(
     recalled.flatMap(restoreTimestamp).filter(({ path }) => !byPath.has(path)),
     getPath,
@@ -118,16 +122,22 @@ function matchRecords(
   return pairs;
 }
 
+/** Tells a record from the other files that have had its path, because grades refer to a file by its path. */
+function labelPath(old: RecordedFile, all: readonly RecordedFile[]): string {
+  const label = old.notebooks.join(', ');
+  const version = all.filter(({ notebooks }) => notebooks.join(', ') === label).indexOf(old) + 1;
+  return `${getPath(old)} (${label}${version > 1 ? `, version ${version}` : ''})`;
+}
+
 /** @param batch distinguishes its download from a later one with the same name */
 function restoreFile(
   old: RecordedFile,
   batch: string,
-  isPathTaken: boolean,
+  path: string,
 ): SubmittedFile & { readonly recorded: RecordedFile } {
   const { hash, notebooks, owners, attempts, timestamp, upgrade, isGone, ...file } = old;
   const { download } = old.origin;
   const origin = { ...old.origin, download: isGone || download === '' ? download : `${download} ${batch}` };
-  const path = isPathTaken ? `${getPath(old)} (${notebooks.join(', ')})` : old.path;
   return { ...file, origin, path, sha256: hash, recorded: { ...old, origin, isGone: true } };
 }
 

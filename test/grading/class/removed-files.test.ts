@@ -53,6 +53,18 @@ test("clearing the submissions keeps the grades, although the next week's files 
   }
 });
 
+test('the grades of two weeks stay once both files with the same path are gone', async () => {
+  const course = await gradeFirstWeek();
+  remove(course, 'bob');
+  await regrade(course, handIn('bob', paxos, '2021-02-09 10:00'));
+  remove(course, 'bob');
+  for (const _ of ['first run', 'second run'])
+    expect(await regrade(course)).toMatchObject({
+      totals: expect.arrayContaining(['bob,4,1.8,5.8']),
+      changes: [],
+    });
+});
+
 test.each<[string, Files, number]>([
   ['nothing', {}, 4],
   ['an extension', { 'overrides.csv': `${HEADER}bob,generals,,,1\n` }, 4.5],
