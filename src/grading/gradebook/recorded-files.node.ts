@@ -54,23 +54,31 @@ export function recallFiles(
   const byPath = groupBy(found, getPath);
   const byLabel = groupBy(present, ({ origin }) => origin?.label);
   const missing = recorded.filter((one) => !matched.has(one));
-  // Students give each week's notebook the same name.
-  const isReplacedBy = (old: RecordedFile, file: SubmittedFile): boolean =>
-    !origins.has(file.path) && (old.kind !== 'notebook' || isSameNotebook(old, file));
+  const listNotebooksBeside = ({ origin }: RecordedFile): SubmittedFile[] =>
+    (byLabel.get(origin.label) ?? []).filter(({ kind }) => kind === 'notebook');
+  // Students give each week's files the same names. Only the notebooks beside a photo tell its week.
+  const isReplacedBy = (old: RecordedFile, file: SubmittedFile): boolean => {
+    const notebooks = old.kind === 'notebook' ? [file] : listNotebooksBeside(old);
+    return (
+      !origins.has(file.path) && (notebooks.length === 0 || notebooks.some((one) => isSameNotebook(old, one)))
+    );
+  };
   const isReplaced = (old: RecordedFile): boolean =>
     byPath.get(getPath(old))?.some((file) => isReplacedBy(old, file)) === true;
-  // A teacher removes a PDF or a damaged file once the notebook itself is there.
+  // A teacher removes a PDF or a damaged file once the notebook itself has arrived.
   const isSuperseded = (old: RecordedFile): boolean =>
     old.kind !== 'notebook' &&
-    byLabel
-      .get(old.origin.label)
-      ?.some((file) => old.assignments.some(({ id }) => hasAssignment(file, id))) === true;
+    listNotebooksBeside(old).some((file) => !origins.has(file.path) && isSameNotebook(old, file));
   const gone = missing.filter((old) => !isReplaced(old) && !isSuperseded(old));
   const batch = fingerprint(recorded.map(({ hash }) => hash));
   const sharing = groupBy(gone, getPath);
   const recalled = gone.map((old) => {
     const same = sharing.get(getPath(old)) ?? [];
-    return restoreFile(old, batch, byPath.has(getPath(old)) || same.length > 1 ? labelPath(old, same) : old.path);
+    return restoreFile(
+      old,
+      batch,
+      byPath.has(getPath(old)) || same.length > 1 ? labelPath(old, same) : old.path,
+    );
   });
   const timestamps = groupBy(
     recalled.flatMap(restoreTimestamp).filter(({ path }) => !byPath.has(path)),
@@ -138,7 +146,9 @@ function restoreFile(
   const { hash, notebooks, owners, attempts, timestamp, upgrade, isGone, ...file } = old;
   const { download } = old.origin;
   const origin = { ...old.origin, download: isGone || download === '' ? download : `${download} ${batch}` };
-  return { ...file, origin, path, sha256: hash, recorded: { ...old, origin, isGone: true } };
+  // The mark of a photo or PDF is tied to its CRC.
+  const checksum = (): number | undefined => (/^\d+$/.test(hash) ? Number(hash) : undefined);
+  return { ...file, origin, path, checksum, sha256: hash, recorded: { ...old, origin, isGone: true } };
 }
 
 function restoreTimestamp(file: SubmittedFile): SubmittedFile[] {

@@ -1,8 +1,9 @@
 import { stripExtension } from '../submissions/file-names.js';
 import type { Submission } from '../submissions/find-submissions.node.js';
 import type { Handout } from '../submissions/handouts.node.js';
+import { hasAssignment } from '../submissions/identify-notebook.js';
 import type { Student } from '../submissions/identify-students.node.js';
-import { splitWords } from '../submissions/student-names.js';
+import { includesWords } from '../submissions/student-names.js';
 import { fingerprint } from './fingerprint.node.js';
 import type { Review } from './review.js';
 
@@ -23,6 +24,7 @@ function findUngraded(
   return uploads.flatMap(({ files, notebooks, origin }) =>
     files.filter((file) => {
       if (isGraded(file) || file.kind === 'timestamp' || file.kind === 'clutter') return false;
+      if (file.recorded && !hasCountedFor(file, handout)) return false;
       const named = file.handouts.length > 0 ? file.handouts : handouts.filter((one) => isNamed(file, one));
       if (named.length > 0) return named.includes(handout);
       // A platform's download is for one assignment.
@@ -35,6 +37,10 @@ function findUngraded(
   );
 }
 
+/** The assignments count too, because the teacher may have renamed the notebook. */
+const hasCountedFor = (file: Submission, { name, assignments }: Handout): boolean =>
+  file.recorded?.notebooks.includes(name) === true || assignments.some(({ id }) => hasAssignment(file, id));
+
 /** Finds the files that may stand in for a whole notebook that a student seems to lack: a PDF in its place, for example. */
 export const findStandIns = (
   student: Pick<Student<Submission>, 'uploads'>,
@@ -42,7 +48,9 @@ export const findStandIns = (
   survey: Survey,
   isGraded: (file: Submission) => boolean,
 ): Submission[] =>
-  findUngraded(student, handout, survey, isGraded, (file, graded) => {
+  findUngraded(student, handout, survey, isGraded, (file, all) => {
+    // A notebook that is gone was an earlier week's work, which says nothing about a new file.
+    const graded = all.filter(({ recorded }) => file.recorded || !recorded);
     const isCopy = graded.some(({ upload }) => stripExtension(upload) === file.upload.replace(DOCUMENT, ''));
     return graded.length === 0 || file.kind === 'unreadable' || (DOCUMENT.test(file.upload) && !isCopy);
   });
@@ -59,13 +67,16 @@ export const findAttachments = (
     const countShared = ({ parts }: Submission): number =>
       parts.findIndex((part, i) => part !== file.parts[i]);
     const most = Math.max(...graded.map(countShared));
+    const nearest = graded.filter((one) => countShared(one) === most);
+    // A new file came with the notebooks that are there, and not with those of a week that was cleared.
+    const present = file.recorded ? [] : nearest.filter(({ recorded }) => !recorded);
     return (
-      graded.length === 0 || graded.some((one) => countShared(one) === most && one.handouts.includes(handout))
+      graded.length === 0 ||
+      (present.length > 0 ? present : nearest).some(({ handouts }) => handouts.includes(handout))
     );
   });
 
-const isNamed = ({ parts }: Submission, { name }: Handout): boolean =>
-  ` ${splitWords(parts.join(' ')).join(' ')} `.includes(` ${splitWords(name).join(' ')} `);
+const isNamed = ({ parts }: Submission, { name }: Handout): boolean => includesWords(parts.join(' '), name);
 
 /** Creates the review of an answer whose cell a notebook lacks, so that deleting a marked answer counts as a change. */
 export const reviewDeleted = ({ path }: Submission): Review => ({

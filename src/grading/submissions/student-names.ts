@@ -27,6 +27,10 @@ export const splitWords = (name: string): string[] =>
     .replace(/[\u0300-\u036f]|['’`´]/gu, '')
     .match(/[\p{L}\p{M}\p{N}]+/gu) ?? [];
 
+/** Whether a text has all words of a name in a row, so that `hw1 solved` has `hw1`, but `hw10` does not. */
+export const includesWords = (text: string, name: string): boolean =>
+  ` ${splitWords(text).join(' ')} `.includes(` ${splitWords(name).join(' ')} `);
+
 /** Joins the words of a name, as Canvas does in the name of a file. */
 export const compactName = (name: string): string => splitWords(name).join('') || normalizeName(name);
 
