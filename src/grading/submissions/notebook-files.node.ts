@@ -1,10 +1,11 @@
 /* Reads which assignments the teacher's notebooks have. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { basename, dirname, join } from 'node:path';
+import { basename, dirname, join, sep } from 'node:path';
 import { type FileCell, parseNotebookCells } from '../../jupyter/parse-ipynb.js';
 import { ArgumentError } from '../../util/errors.js';
 import { type Assignment, type CourseChecks, findAssignments, readNumbers } from '../find-assignments.js';
 import { findWrittenAnswers } from '../written-answers.js';
+import { includesWords } from './student-names.js';
 
 export interface NotebookFile {
   readonly path: string;
@@ -37,19 +38,18 @@ export function readNotebookFiles(folder: string, course: CourseChecks): Noteboo
   throw new ArgumentError(`'${folder}' has two notebooks named ${twice.name}. Rename or remove one of them.`);
 }
 
+const isInOwnFolder = ({ path, name }: NotebookFile): boolean => basename(dirname(path)) === name;
+
 /**
- * Whether a notebook is a copy of another, such as a solved one. It repeats an assignment of the original, which is in
- * `NAME/NAME.ipynb` or else has the shorter path. Two originals with different names may share assignments.
+ * Whether a notebook is a copy of another, such as a solved one: it repeats an assignment, and is in the original's folder or
+ * named after it. A retake may repeat assignments too, so a notebook in `NAME/NAME.ipynb` needs more than a similar name.
  */
 function isCopy(one: NotebookFile, other: NotebookFile): boolean {
   if (!one.assignments.some(({ id }) => other.assignments.some((its) => its.id === id))) return false;
-  const [isPlaced, isOtherPlaced] = [one, other].map(({ path, name }) => basename(dirname(path)) === name);
-  if (isPlaced !== isOtherPlaced)
-    return (
-      isOtherPlaced === true &&
-      (one.name.includes(other.name) || dirname(one.path) !== dirname(dirname(other.path)))
-    );
-  return one.name.includes(other.name) && one.path.length > other.path.length;
+  if (one !== other && isInOwnFolder(other) && one.path.startsWith(dirname(other.path) + sep)) return true;
+  const isLonger = one.path.length > other.path.length;
+  if (isInOwnFolder(one)) return one.name === other.name && isInOwnFolder(other) && isLonger;
+  return includesWords(one.name, other.name) && (isInOwnFolder(other) || isLonger);
 }
 
 function readCells(path: string): FileCell[] {
