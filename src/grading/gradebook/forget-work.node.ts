@@ -6,12 +6,16 @@ import { editOverrides } from '../settings/edit-overrides.js';
 import { addByteOrderMark, type Override } from '../settings/override-rows.js';
 import { findStudent } from '../settings/overrides.node.js';
 import { readText } from '../settings/read-text.node.js';
-import { listWork } from '../submissions/find-submissions.node.js';
+import { listWork, type Submission } from '../submissions/find-submissions.node.js';
 import type { ClassSurvey } from '../submissions/survey-class.node.js';
 import type { RecordedFile } from './recorded-files.node.js';
 
+/** Lists the recorded and the present names of a removed file's notebooks, which the teacher may have renamed. */
+const listRecordedNotebooks = ({ recorded, handouts }: Submission): string[] =>
+  recorded ? [...recorded.notebooks, ...handouts.map(({ name }) => name)] : [];
+
 /**
- * Clears the rows of the overrides file that are about a student's files which are gone, in the chosen notebooks.
+ * Drops the records of a student's removed files in the chosen notebooks, and clears their rows in the overrides file.
  *
  * @returns the records of all other files, and a note on what was removed
  * @throws ArgumentError if the student has no such file
@@ -24,20 +28,26 @@ export async function forgetWork(
 ): Promise<{ readonly files: RecordedFile[]; readonly note: string }> {
   const name = findStudent(text, students);
   const student = students.find((one) => one.name === name);
-  const own = listWork(
-    student?.uploads ?? students.flatMap(({ uploads }) => uploads.filter(({ group }) => group === name)),
-  );
-  const forgotten = own.filter(({ recorded }) =>
-    recorded?.notebooks.some((one) => selection?.includes(one) ?? true),
-  );
-  if (forgotten.length === 0)
+  const uploads =
+    student?.uploads ?? students.flatMap(({ uploads }) => uploads.filter(({ group }) => group === name));
+  const own = listWork(uploads);
+  const isChosen = (file: Submission): boolean =>
+    listRecordedNotebooks(file).some((one) => selection?.includes(one) ?? true);
+  // A group's file counts for all of its members, so one member's name must not remove it.
+  const shared = uploads.filter(({ group }) => group !== undefined && group !== name);
+  const forgotten = listWork(uploads.filter((one) => !shared.includes(one))).filter(isChosen);
+  if (forgotten.length === 0) {
+    const group = shared.find(({ files }) => files.some(isChosen))?.group;
     throw new ArgumentError(
-      `${name} has no recorded grade whose file is gone${selection ? ` in ${formatList(selection)}` : ''}. Remove the file from the submissions, and repeat the command.`,
+      group === undefined
+        ? `${name} has no recorded grade whose file is gone${selection ? ` in ${formatList(selection)}` : ''}. Remove the file from the submissions, and repeat the command.`
+        : `The recorded grade of ${name} is that of the group ${group}. To remove it for all members, use --forget "${group}".`,
     );
+  }
   const others = own.filter((file) => !forgotten.includes(file));
   const isLeaving = others.length === 0 && student?.entry === undefined;
   const isObsolete = ({ notebook = '' }: Override): boolean =>
-    forgotten.some(({ recorded }) => recorded?.notebooks.includes(notebook)) &&
+    forgotten.some((file) => listRecordedNotebooks(file).includes(notebook)) &&
     !others.some(({ handouts }) => handouts.some((one) => one.name === notebook));
   // A student who stays in the class keeps an extension.
   const cells = {

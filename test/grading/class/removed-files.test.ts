@@ -1,13 +1,13 @@
 /* A course counts a file that it has graded as if it were still there. */
 import { readFileSync, renameSync, rmSync } from 'node:fs';
-import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { basename, join } from 'node:path';
+import { describe, expect, test } from 'vitest';
 import { formatCanvasCsv } from '../../../src/grading/gradebook/gradebook-csv.js';
 import { renderStudentPage } from '../../../src/grading/gradebook/student-page.js';
 import { createCourse, generals, HEADER, moodle, paxos, regrade, solved } from './grade-class.js';
 import { downloadWorksheet, PROFILE_ZONE } from './moodle-double.js';
 import { grader } from './stand-in.js';
-import { type Files, writeFiles } from './support.js';
+import { type Files, notebook, writeFiles } from './support.js';
 import { createCourse as createWrittenCourse, homework } from './written-course.js';
 
 const SETTINGS = {
@@ -208,7 +208,99 @@ test.each([
   'generals/solved.ipynb',
   'solutions/generals.ipynb',
   'generals-solved.ipynb',
+  'solutions/generals/generals.ipynb',
 ])('a solved copy in source/%s does not stop grading', async (path) => {
   const course = createCourse({ 'ada/hw.ipynb': solved }, { [`source/${path}`]: solved });
   expect((await regrade(course, {}, { notebooks: ['generals'] })).totals).toEqual(['ada,5,5']);
 });
+
+describe('a file that is not a notebook', () => {
+  /** Ada's answer to W.2 is in these files, and has a mark of 3. */
+  async function markFirstWeek(files: Files): Promise<string> {
+    const { folder } = createWrittenCourse({
+      'course.json': '{ "due": { "hw": "2021-02-01 UTC", "paxos": "2021-02-08 UTC" } }',
+      'source/paxos/paxos.ipynb': notebook(['check.isQuorum(f);']),
+      'submitted/bob/hw.ipynb': homework(undefined, { question: 'Why not?' }),
+      ...files,
+    });
+    await regrade(folder, {}, { notebooks: ['hw'] });
+    const overrides = { 'overrides.csv': `${HEADER}ada,hw,W.2,3\nada,hw,4.1,0\n` };
+    expect((await regrade(folder, overrides, { notebooks: ['hw'] })).totals[0]).toMatch(/^ada,3,3/);
+    return folder;
+  }
+  const PHOTO = { 'submitted/ada/hw.ipynb': homework(), 'submitted/ada/proof.jpg': 'first' };
+
+  test.each<[string, Files, string]>([
+    ['a photo, and its notebook', PHOTO, 'ada'],
+    ['a photo alone', PHOTO, 'ada/proof.jpg'],
+    ['a PDF that stood in for the notebook', { 'submitted/ada/hw.pdf': '%PDF' }, 'ada'],
+  ])('keeps its mark if the teacher removes %s', async (_, files, path) => {
+    const course = await markFirstWeek(files);
+    remove(course, path);
+    for (const _ of ['first run', 'second run'])
+      expect(await regrade(course, {}, { notebooks: ['hw'] })).toMatchObject({
+        totals: expect.arrayContaining([expect.stringMatching(/^ada,3,3/)]),
+        kept: [],
+      });
+    expect((await regrade(course, {}, { notebooks: ['hw'], regrade: true })).changes).toEqual([]);
+  });
+
+  test.each(['proof.jpg', 'other.jpg'])(
+    "leaves a cleared week's mark alone, if it is the next week's %s",
+    async (name) => {
+      const course = await markFirstWeek(PHOTO);
+      remove(course, 'ada');
+      writeFiles(course, { 'submitted/ada/hw.ipynb': paxos, [`submitted/ada/${name}`]: 'second' });
+      for (const _ of ['first run', 'second run'])
+        expect((await regrade(course)).totals).toContainEqual(expect.stringMatching(/^ada,3,2,5/));
+      remove(course, 'ada');
+      expect((await regrade(course)).totals).toContainEqual(expect.stringMatching(/^ada,3,2,5/));
+    },
+  );
+
+  test.each(['hw.pdf', 'scan.jpg'])(
+    'keeps the next week open, if %s is all that a student handed in',
+    async (name) => {
+      const course = await gradeFirstWeek();
+      remove(course, 'bob');
+      const { totals } = await regrade(
+        course,
+        { ...handIn('ada', paxos, '2021-02-08 10:00'), [`submitted/bob/${name}`]: 'scan' },
+        { notebooks: ['paxos'] },
+      );
+      expect(totals).toContainEqual(expect.stringMatching(/^bob,-,-/));
+    },
+  );
+});
+
+test("a group's grade is forgotten under the group's name, and not under a member's", async () => {
+  const course = createCourse(
+    { 'Red/hw.ipynb': solved, 'Blue/hw.ipynb': generals },
+    {
+      ...configure({ students: 'class.csv', late: undefined }),
+      'class.csv': 'Name,Group\nada,Red\nbob,Red\ncy,Blue\n',
+      'overrides.csv': `${HEADER}Red,generals,4.1,1\n`,
+    },
+  );
+  await regrade(course);
+  remove(course, 'Red');
+  await expect(regrade(course, {}, { forget: 'ada' })).rejects.toThrow('--forget "Red"');
+  expect((await regrade(course)).totals).toContain('bob,4,4');
+  expect((await regrade(course, {}, { forget: 'Red' })).totals).toEqual(['cy,2,2', 'ada,0,0', 'bob,0,0']);
+});
+
+test('a grade is forgotten under the present name of a renamed notebook', async () => {
+  const course = createCourse({ 'ada/hw.ipynb': solved, 'bob/hw.ipynb': generals });
+  await regrade(course);
+  remove(course, 'bob');
+  renameSync(join(course, 'source/generals/generals.ipynb'), join(course, 'source/first.ipynb'));
+  expect((await regrade(course, {}, { forget: 'bob', notebooks: ['first'] })).totals).toEqual(['ada,5,5']);
+});
+
+test.each(['generals-retake/generals-retake.ipynb', 'review/quiz.ipynb', 'generals2.ipynb'])(
+  'source/%s is no copy, although it repeats an assignment',
+  async (path) => {
+    const course = createCourse({ 'ada/hw.ipynb': solved }, { [`source/${path}`]: generals });
+    expect((await regrade(course)).allNotebooks).toContain(basename(path, '.ipynb'));
+  },
+);
