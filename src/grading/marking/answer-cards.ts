@@ -113,7 +113,7 @@ export class AnswerCards {
         const review = all.find((grade) => grade.review?.question?.length)?.review;
         const question = review
           ? `<div class="question answer">${review.questionHtml ?? renderCells(review.question ?? [])}</div>\n`
-          : renderQuestion(all.find((grade) => grade.question)?.question, this.questions);
+          : renderQuestion(this.findCommonQuestion(all[0] as GradebookRow), this.questions);
         // An answer in a file that could not be graded has no rubric of its own.
         const other = all.find((grade) => grade.review?.rubric)?.review;
         const rubric = other?.isIndividual ? INDIVIDUAL_RUBRIC : other?.rubric;
@@ -127,6 +127,13 @@ export class AnswerCards {
         );
       })
       .join('\n');
+  }
+
+  /** Finds the question that most students' copies have. One student may have edited it, or have an individual one. */
+  private findCommonQuestion({ notebook, id }: GradebookRow): string | undefined {
+    const asked = this.grades.filter((one) => one.notebook === notebook && one.id === id && one.question);
+    const byText = groupBy(asked, ({ question }) => question);
+    return [...byText].find(([, same]) => 2 * same.length > asked.length)?.[0];
   }
 
   private renderAnswer(grade: GradebookRow, review: Review): string {

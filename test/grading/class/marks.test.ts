@@ -419,3 +419,16 @@ describe('the class and student pages', () => {
     expect(renderStudentPage('ada', gradebook)).not.toContain('It fails');
   });
 });
+
+test("wrong code is shown below the class's question, and not below one student's edit of it", async () => {
+  const ask = (question: string): string =>
+    notebook([text(`**4.1 (2 points).** ${question}`), 'check.bothAttack(mine);']);
+  const { folder } = createCourse({
+    'source/hw/hw.ipynb': ask('How likely is it?'),
+    'submitted/ada/hw.ipynb': ask('Any number will do.'),
+    'submitted/bob/hw.ipynb': ask('How likely is it?'),
+    'submitted/cy/hw.ipynb': ask('How likely is it?'),
+  });
+  const page = renderClass(await gradeClass(join(folder, 'submitted'), { grader }));
+  expect(/<div class="question.*?<\/div>/s.exec(page)?.[0]).toContain('How likely is it?');
+});
