@@ -43,8 +43,14 @@ export function deriveFiles(record: MarkRecord, found: readonly SubmittedFile[])
     const isShared = own.some((grade) => grade.student !== student);
     return [
       {
-        ...{ ...file, origin, path, attempts },
-        ...{ kind: 'notebook', stamp: notebook, editions: [], notebooks: [notebook] },
+        ...file,
+        origin,
+        path,
+        attempts,
+        kind: 'notebook',
+        stamp: notebook,
+        editions: [],
+        notebooks: [notebook],
         hash: same ? getChecksum(same) : path,
         assignments: attempts.map(({ id, assignment, of }) => ({ id, assignment, of })),
         owners: isShared ? [] : [student],

@@ -13,7 +13,7 @@ export function removeComments(markdown: string): string {
 }
 
 /** Blanks code and comments, so that the rest keeps its positions. */
-export const selectProse = (markdown: string): string =>
+const selectProse = (markdown: string): string =>
   markdown.replace(CODE_OR_COMMENT, (all) => all.replace(/./g, ' '));
 
 const INLINE_IMAGE =

@@ -83,7 +83,7 @@ export class MarkForm {
     return this.findProblem() !== '';
   }
 
-  /** Whether the file has got another mark since the draft was begun. The marker must decide between them. */
+  /** Whether the file has received another mark since the draft was begun. The marker must decide between them. */
   get hasConflict(): boolean {
     const { draft, filed } = this;
     if (draft?.state !== 'edited' || (filed.amount === '' && filed.comment === '')) return false;
@@ -272,7 +272,7 @@ export class MarkForm {
     const createButton = (name: string, textContent: string) =>
       Object.assign(document.createElement('button'), { type: 'button', name, textContent });
     note.append(
-      `The overrides file has got another mark since you entered yours: ${other}\n`,
+      `The overrides file has received another mark since you entered yours: ${other}\n`,
       createButton('theirs', 'Use that mark'),
       ' ',
       createButton('mine', 'Keep mine'),
