@@ -227,6 +227,8 @@ const CASES: Record<Builder, readonly Argument[]> & Partial<Record<Name, readonl
         },
       ],
       faults: [{}, { crash: [{ node: 0, at: 1, recoverAfter: 1, chance: 0.5 }], byzantine: { 1: silent } }],
+      loyal: [[], [0]],
+      faulty: [[], [1]],
       outcomes: named('done', accepts),
       measures: [{}, { cost: () => 1 }],
       exact: [{}, { done: 1 }],

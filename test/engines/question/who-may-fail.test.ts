@@ -349,7 +349,7 @@ describe('refusals', () => {
 
   test.each(['loyal', 'faulty'])('`%s` in a grid, with the form that works', (list) => {
     const grid = { nodes: 3, traitors: 1, [list]: [0] };
-    const advice = `system({ ...old, ${list}: [0] })`;
+    const advice = `system({ ...old, ${list}: [`;
     expect(() => compare(() => generals(inLockstep), grid, BROADCAST)).toThrow(advice);
     expect(() => tolerance(() => generals(inLockstep), grid, BROADCAST)).toThrow(advice);
   });

@@ -363,7 +363,7 @@ test('a caption with traitors says whether the inputs were searched', () => {
   const both = compare({ vote, judged }, { traitors: [1, 2], strategy: 'silent' }, OPTIONS);
   const { caption } = curve(both, { x: 'traitors', y: 'success' });
   expect(caption).toContain('For “vote”, inputs are the worst found.');
-  expect(caption).toContain('the inputs of “judged” are fixed at');
+  expect(caption).toContain('The inputs of “judged” are fixed at');
 });
 
 test('a label of a sweep is kept although it starts with the experiment’s name', () => {

@@ -208,6 +208,7 @@ describe('the comparison with a loyal node', () => {
     accepts: (note: Note) => boolean,
     state = {},
     store = (_: Note) => ({}),
+    lies = {},
   ) {
     const role = machine<object, never>({
       state: () => state,
@@ -230,6 +231,7 @@ describe('the comparison with a loyal node', () => {
       limits: { steps: 50_000 },
       faults: { byzantine: 1 },
       timing: 'synchronous',
+      ...lies,
     } as const;
     return findAttack(system({ nodes: 3, role }), options);
   }
@@ -247,7 +249,7 @@ describe('the comparison with a loyal node', () => {
 
   test('does not blame the signature for a missing field', () => {
     const seal = sign(0, 'yes');
-    const { story } = tell({ by: 0, seal }, 1, (note) => note.seal === seal && !('by' in note));
+    const { story } = tell({ by: 0, seal }, 1, (note) => note.seal === seal && !('by' in note), {}, undefined, { malformed: true });
     expect(story).toContain('A loyal node would have sent it to node 1 with other contents in by.');
   });
 
