@@ -5,8 +5,8 @@ import { isPlain } from '../core/theme.js';
 
 /** The words and signs with which figures show a boolean, null, an empty list, or no value at all. */
 const RESERVED = /^(true|false|null|undefined|NaN|none|nothing|empty|[–†])$/;
-/** Text that reads as a list, a record or a quotation, or whose ends cannot be seen. */
-const STRUCTURED = /^['"[({\s]|\s$|, /;
+/** Text that reads as a list, a record or a quotation, or as the start of one, or whose ends cannot be seen. */
+const STRUCTURED = /^['"\s]|\s$|, |^[[({](.*[\])}]|[^\])}]*)$/s;
 /** The words that `condenseCertificates` puts in place of signatures. */
 const SIGNERS = /^(signed )?by /;
 

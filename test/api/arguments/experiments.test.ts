@@ -87,10 +87,6 @@ const withTraitors = (name: Name, first?: readonly [parameter: string, called: s
           () => call[name]({ nodes: 5, traitors: 5 }),
           new RegExp(`must be at most 4 when the ${first[1]} is loyal, but is 5\\.$`),
         ],
-        [
-          () => call[name]({ traitors: 0, [first[0]]: 'traitor' }),
-          new RegExp(`must be at least 1 when the ${first[1]} is a traitor, but is 0\\.$`),
-        ],
       ] as Refusal[])),
 ];
 const attacked = (sizes: object, options?: object) => call.underAttack(library.oralMessages, sizes, options);

@@ -192,6 +192,11 @@ describe('compare', () => {
     expect(listFates(row)).toEqual(['lies', 'up', 'up', 'down']);
   });
 
+  test('a traitorous commander is loyal where the grid has no traitors', () => {
+    const build = ({ traitors }: { traitors: number }) => oralMessages({ nodes: 3, traitors, commander: 'traitor' });
+    expect(compare(build, { traitors: [0, 1] }, FEW).map((row) => listFates(row)[0])).toEqual(['up', 'lies']);
+  });
+
   test('a scripted crash applies to a loyal node, which the caption then does not call loyal', () => {
     captureWarnings();
     const faults = { crash: [{ node: 0, at: 0 }] };

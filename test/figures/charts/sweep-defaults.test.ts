@@ -83,7 +83,7 @@ test("a handler's failure ends with a full stop before the advice", () => {
   const [row] = tolerance(
     ({ nodes }) => system({ nodes, role: trusting }),
     { nodes: [3], traitors: [1] },
-    { properties: [consistency], values: [0, 1], limits: { steps: 5_000 } },
+    { properties: [consistency], values: [0, 1], malformed: true, limits: { steps: 5_000 } },
   );
   expect(row?.warning).toContain("(reading '0'). A real node");
 });

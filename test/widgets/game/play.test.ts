@@ -249,7 +249,7 @@ test.each([
   ],
   [
     [{ value: 1 }, { value: '1' }],
-    [expect.stringContaining(':1'), expect.stringContaining(':"1"')],
+    ['Promise 1', "Promise '1'"],
   ],
 ])('the buttons of the messages %j show every value, and differ', (contents, labels) => {
   const sender = {
