@@ -189,7 +189,11 @@ describe('faults', () => {
     [announce(), { nodes: 3, depth: 1 }, /`depth`, but no protocol takes it/],
     [oralMessages, { strategy: 'silent' }, /add `traitors`/],
     [paxos, { commander: 'loyal' }, /no protocol takes it/],
-    [({ traitors }: { traitors: number }) => oralMessages({ traitors, strategy: 'liar' }), { loss: 0 }, /no traitors to follow it/],
+    [
+      ({ traitors }: { traitors: number }) => oralMessages({ traitors, strategy: 'liar' }),
+      { loss: 0 },
+      /no traitors to follow it/,
+    ],
     [oralMessages, { nodes: 4, traitors: [1, 4] }, /no correct node/],
     [paxos, { nodes: 3, crashed: 3 }, /no correct node/],
     [paxos, { loss: 10 }, /from 0 to 1/],

@@ -193,7 +193,8 @@ describe('compare', () => {
   });
 
   test('a traitorous commander is loyal where the grid has no traitors', () => {
-    const build = ({ traitors }: { traitors: number }) => oralMessages({ nodes: 3, traitors, commander: 'traitor' });
+    const build = ({ traitors }: { traitors: number }) =>
+      oralMessages({ nodes: 3, traitors, commander: 'traitor' });
     expect(compare(build, { traitors: [0, 1] }, FEW).map((row) => listFates(row)[0])).toEqual(['up', 'lies']);
   });
 

@@ -249,7 +249,14 @@ describe('the comparison with a loyal node', () => {
 
   test('does not blame the signature for a missing field', () => {
     const seal = sign(0, 'yes');
-    const { story } = tell({ by: 0, seal }, 1, (note) => note.seal === seal && !('by' in note), {}, undefined, { malformed: true });
+    const { story } = tell(
+      { by: 0, seal },
+      1,
+      (note) => note.seal === seal && !('by' in note),
+      {},
+      undefined,
+      { malformed: true },
+    );
     expect(story).toContain('A loyal node would have sent it to node 1 with other contents in by.');
   });
 
