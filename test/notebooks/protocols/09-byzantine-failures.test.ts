@@ -228,9 +228,9 @@ describe('the experiment', () => {
       expect(crash!.success.low).toBeGreaterThan(0.9);
       // The notebook lets a silent node stand for the worst crash.
       expect(silent!.success.low).toBeLessThan(crash!.success.high);
-      // The twelve votes of the last phase explain most failures. Further phases only add ways to fail.
-      if (phases === 2) expect(Math.abs(traitor!.success.rate - 0.9 ** 12)).toBeLessThan(0.05);
-      else expect(traitor!.success.high).toBeLessThan(0.9 ** 12);
+      // Lies in the votes, and further phases, add to the failures that the twelve votes of the last phase explain.
+      expect(traitor!.success.high).toBeLessThan(0.9 ** 12);
+      if (phases === 2) expect((1 - 0.9 ** 12) / traitor!.unsafe.rate).toBeGreaterThan(0.9);
       // A run succeeds at least if the twelve votes of every phase arrive, and the kings' two messages.
       expect(traitor!.success.low).toBeGreaterThan(0.9 ** (14 * phases));
       expect([crash!.undecided.rate, traitor!.undecided.rate]).toEqual([0, 0]);
