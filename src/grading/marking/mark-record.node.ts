@@ -70,8 +70,8 @@ export const locateMarkRecord = (overrides: string): string =>
   `${overrides.replace(/\.csv$/i, '')}.marked.json`;
 
 /**
- * Remembers which answer each hand-typed row of the overrides file was for, and the grades of earlier runs. The
- * grader never edits that file, so the record is a file beside it. It is not among the results,
+ * Remembers which answer each hand-typed row of the overrides file was for, and the grades of earlier runs. That
+ * file is the teacher's, so the record is a file beside it. It is not among the results,
  * which a teacher may delete. Without an overrides file, it is a hidden file beside the grades.
  */
 export class MarkRecord {
@@ -118,7 +118,7 @@ export class MarkRecord {
 
   /**
    * Records the answer that the results now show, and returns the fingerprints of the one that `row` marks. A new row is
-   * for the answer in the previous results, because a resubmission may have arrived since the teacher read those.
+   * for the answer in the previous results, if they had one, because a resubmission may have arrived since the teacher read those.
    *
    * @param former the ways in which an earlier release may have identified the same answer
    * @param work the answer's versions and unplaced work
@@ -182,7 +182,8 @@ export class MarkRecord {
   private bindTyped(row: Override, entry: Entry | undefined, shown: readonly string[]): TypedMark {
     const value = row.points ?? row.comment;
     const known = [entry?.typed, this.bySpelling.get(row.spelling)].find((one) => one?.value === value);
-    return { value, spelling: row.spelling, marked: known?.marked ?? entry?.shown ?? shown };
+    const seen = entry?.shown.length ? entry.shown : shown;
+    return { value, spelling: row.spelling, marked: known?.marked ?? seen };
   }
 
   /** Whether an earlier run has read a row, known by its spelling or its answer id, as a mark for this assignment. */
