@@ -102,6 +102,16 @@ test('a cell that held only a solution is dropped, unless it takes an answer', (
   ]);
 });
 
+test('a marked solution in text leaves a placeholder only in a cell that takes an answer', () => {
+  const block = 'BEGIN SOLUTION\nPrivate.\nEND SOLUTION';
+  const cells = [`## In practice\n\n${block}\n\nPublic.`, QUESTION, `**Answer A.1.**\n\n${block}`, block];
+  expect(createStudentCopy({ cells: cells.map(markdown) }).cells.map(({ source }) => source)).toEqual([
+    expect.stringMatching(/^## In practice\s+Public\.$/),
+    QUESTION,
+    ANSWER,
+  ]);
+});
+
 test('findWrittenAnswers finds an answer in a cell that an earlier release collapsed', () => {
   expect(findWrittenAnswers([{ source: fold('**Answer L1.6.**\n\nMine is faster.') }])).toMatchObject([
     { assignment: 'L1.6', of: 4, text: 'Mine is faster.' },

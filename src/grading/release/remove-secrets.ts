@@ -1,6 +1,10 @@
 import { parse } from 'acorn';
 import { transform } from 'sucrase';
-import { ANSWER_HEADING, ANSWER_PLACEHOLDER } from '../../assignments/authoring/notebook-text.js';
+import {
+  ANSWER_HEADING,
+  ANSWER_PLACEHOLDER,
+  parseWrittenAnswer,
+} from '../../assignments/authoring/notebook-text.js';
 import { type Cell, getNbgrader, getSource, type Notebook } from '../../jupyter/notebook.js';
 import { type Fields, isRecord } from '../../util/argument-checks.js';
 import { ArgumentError } from '../../util/errors.js';
@@ -22,7 +26,7 @@ export type SolutionTest = (solution: string, cell: string) => boolean;
 
 /**
  * Removes solutions, hidden tests, mark schemes, HTML comments and outputs from a notebook, with the metadata and attachments that
- * could repeat them. A stub takes the place of each solution.
+ * could repeat them. A stub takes the place of each solution in code or in an answer's cell.
  *
  * @param name names the notebook in errors
  * @param isPublic selects the folded solutions that stay
@@ -38,7 +42,9 @@ export function removeSecrets<Given extends Notebook>(
     const where = `${name}, cell ${i + 1}`;
     const marked = markSolutionCell(cell);
     const source =
-      cell.cell_type === 'code' ? removeFromCode(marked, where) : removeFromText(marked, where, isPublic);
+      cell.cell_type === 'code'
+        ? removeFromCode(marked, where)
+        : removeFromText(marked, takesAnswer(cell) ? ANSWER_PLACEHOLDER : '', where, isPublic);
     const kept = pick(metadata, CELL_METADATA);
     const used = Object.keys(attachments ?? {}).filter((file) =>
       [file, encodeURI(file), encodeURIComponent(file)].some((link) => source.includes(`attachment:${link}`)),
@@ -152,8 +158,13 @@ function isValidCode(source: string): boolean {
   }
 }
 
-function removeFromText(original: string, where: string, isPublic: SolutionTest): string {
-  const text = replaceBlocks(original, where, ({ kind }) => (kind === 'SOLUTION' ? ANSWER_PLACEHOLDER : ''));
+/** Text counts as an answer only in such a cell, so a prompt in any other would mislead. */
+const takesAnswer = (cell: Cell): boolean =>
+  getNbgrader(cell)?.solution === true ||
+  parseWrittenAnswer({ ...cell, source: getSource(cell) }) !== undefined;
+
+function removeFromText(original: string, stub: string, where: string, isPublic: SolutionTest): string {
+  const text = replaceBlocks(original, where, ({ kind }) => (kind === 'SOLUTION' ? stub : ''));
   return removeFoldedSolutions(removeComments(text), where, (solution) => isPublic(solution, original));
 }
 
