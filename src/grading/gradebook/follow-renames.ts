@@ -1,12 +1,8 @@
 /* A roster may rename a student, or replace a group with its members. What is on record follows them. */
 
 import { distinct, groupBy } from '../../util/collections.js';
-import { listFingerprints } from '../marking/review.js';
-import type { Override } from '../settings/override-rows.js';
-import { listWork } from '../submissions/find-submissions.node.js';
 import type { ClassSurvey } from '../submissions/survey-class.node.js';
 import type { RecordedGrade } from './changed-grades.js';
-import { formatAnswerKey } from './gradebook.js';
 
 /** Returns the names under which a student's records for a notebook belong now. */
 export type HeirFinder = (student: string, notebook: string) => readonly string[];
@@ -44,29 +40,4 @@ export function createHeirFinder(
     const names = (heirs.get(student) ?? []).filter((heir) => !hasGrades(heir, notebook, isCurrent));
     return names.length > 0 ? names : [student];
   };
-}
-
-/** Gives a mark to the student who now has the marked answer, if the file was in the folder of another, who has none now. */
-export function followMisfiledWork(
-  overrides: readonly Override[],
-  { students, origins }: Pick<ClassSurvey, 'students' | 'origins'>,
-  findMarked: (row: Override) => readonly string[],
-): Override[] {
-  const files = students.flatMap(({ name, uploads }) =>
-    listWork(uploads).map((file) => ({ name, file, old: origins.get(file.path) })),
-  );
-  const moved = files.filter(({ name, old }) => old?.owners.some((owner) => owner !== name));
-  const decided = new Set(overrides.map(formatAnswerKey));
-  return overrides.map((row) => {
-    const heir = moved.find(({ name, old }) => {
-      if (name === row.student || !old?.owners.includes(row.student)) return false;
-      const versions = old.attempts?.find(({ id }) => id === row.id)?.review?.versions ?? [];
-      return listFingerprints(versions).includes(findMarked(row)[0] ?? '');
-    });
-    if (heir === undefined || decided.has(formatAnswerKey({ ...row, student: heir.name }))) return row;
-    const hasOwn = files.some(
-      ({ name, file }) => name === row.student && file.assignments.some(({ id }) => id === row.id),
-    );
-    return hasOwn ? row : { ...row, student: heir.name };
-  });
 }

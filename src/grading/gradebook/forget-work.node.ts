@@ -2,7 +2,7 @@
 import { writeFileAtomically } from '../../util/atomic-write.node.js';
 import { ArgumentError } from '../../util/errors.js';
 import { formatList } from '../../util/format-text.js';
-import { editOverrides } from '../settings/edit-overrides.js';
+import { createEdit, editOverrides } from '../settings/edit-overrides.js';
 import { addByteOrderMark, type Override } from '../settings/override-rows.js';
 import { findStudent } from '../settings/overrides.node.js';
 import { readText } from '../settings/read-text.node.js';
@@ -59,18 +59,7 @@ export async function forgetWork(
   };
   const edits = overrides
     .filter((row) => row.student === name && (isLeaving || isObsolete(row)))
-    .map((row) => ({
-      ...row,
-      cells,
-      replaces: [
-        {
-          points: String(row.points ?? ''),
-          'days late': String(row.daysLate ?? ''),
-          comment: row.comment ?? '',
-        },
-      ],
-      spellings: [row.spelling],
-    }));
+    .map((row) => createEdit(row, cells));
   if (path !== undefined && edits.length > 0)
     await writeFileAtomically(path, addByteOrderMark(editOverrides(readText(path), path, edits)));
   const paths = new Set(forgotten.map((file) => file.path));

@@ -40,7 +40,7 @@ import {
 } from './changed-grades.js';
 import { listClassRemedies } from './class-remedies.js';
 import { checkWorksheets } from './fill-worksheet.node.js';
-import { createHeirFinder, followMisfiledWork } from './follow-renames.js';
+import { createHeirFinder } from './follow-renames.js';
 import { forgetWork } from './forget-work.node.js';
 import { type FileResult, gradeFiles } from './grade-files.node.js';
 import { GradeInputs } from './grade-inputs.node.js';
@@ -60,6 +60,7 @@ import { Journal } from './journal.node.js';
 import { keepFinalGrades } from './keep-final-grades.js';
 import { LatenessJudge } from './lateness.node.js';
 import { findHandout, type MergeOptions, mayCountElsewhere, mergeGrades } from './merge-grades.node.js';
+import { moveMisfiledMarks } from './misfiled-marks.node.js';
 import { recallAttempts, recordFiles } from './recorded-files.node.js';
 import { listKeptAssignments, warnOfKeptAssignments } from './retired-assignments.js';
 import { UntimedWork } from './untimed-work.js';
@@ -205,9 +206,11 @@ export async function gradeClass(folder: string, options: ClassOptions): Promise
   const { selection } = found;
   const isSelected = (notebook: string): boolean => selection?.includes(notebook) ?? true;
   record.followRenames(createHeirFinder(record.history.grades, found));
-  const rows =
+  const readRows = (): Override[] =>
     path === undefined ? [] : readOverrides(path, { ...found, course, record, isSelected, timeZone, warn });
-  const overrides = followMisfiledWork(rows, found, (row) => record.findMarked(row));
+  let overrides = readRows();
+  if (path !== undefined && (await moveMisfiledMarks(path, overrides, found, record, warn)))
+    overrides = readRows();
   if (options.forget !== undefined) {
     const { files, note } = await forgetWork(options.forget, found, overrides, path);
     await record.save({ ...record.history, files }, warn);
@@ -264,8 +267,12 @@ export async function gradeClass(folder: string, options: ClassOptions): Promise
   for (const file of notebooks) if (file.recorded) results.set(file, recallAttempts(file, found.origins));
   const moodle =
     roster?.worksheets.map((worksheet) => linkWorksheet(worksheet, survey.students, timeZone, warn)) ?? [];
-  const times = new WorksheetTimes(record.history.worksheetTimes, moodle, timeZone);
-  const log = new GradingLog(record.history.runs, survey.students, results, (student, file, attempt) => {
+  const moved = found.files.filter(({ path, origin }) => {
+    const old = found.origins.get(path);
+    return old !== undefined && old.origin.label !== origin?.label;
+  });
+  const times = new WorksheetTimes(record.history.worksheetTimes, moodle, moved, timeZone);
+  const log = new GradingLog(record.history.runs, survey, results, (student, file, attempt) => {
     const target = {
       student,
       notebook: findHandout(file, attempt.id, survey.handouts)?.name,

@@ -7,7 +7,7 @@ import { fingerprint } from '../marking/fingerprint.node.js';
 import { listAnswerDependencies } from '../marking/marked-figures.js';
 import { listFigures, listFingerprints } from '../marking/review.js';
 import { getChecksum, listWork, type Submission } from '../submissions/find-submissions.node.js';
-import type { Student } from '../submissions/identify-students.node.js';
+import type { ClassSurvey } from '../submissions/survey-class.node.js';
 import type { FileResult } from './grade-files.node.js';
 import type { Attempt, LoggedRun } from './gradebook.js';
 
@@ -40,7 +40,7 @@ export class GradingLog {
   /** @param wasShown whether the previous results had the student's answer */
   constructor(
     stored: readonly LoggedRun[],
-    students: readonly Student<Submission>[],
+    { students, origins }: Pick<ClassSurvey, 'students' | 'origins'>,
     results: ReadonlyMap<Submission, FileResult>,
     wasShown: (student: string, file: Submission, attempt: Attempt) => boolean,
   ) {
@@ -54,7 +54,9 @@ export class GradingLog {
     }
     for (const { name, uploads } of students)
       for (const file of listWork(uploads))
-        this.addFile(name, file, (attempt) => wasShown(name, file, attempt));
+        this.addFile(name, file, origins.get(file.path)?.owners ?? [], (attempt) =>
+          wasShown(name, file, attempt),
+        );
   }
 
   /** Finds the run that first saw a file or, if that was earlier, the same answer in another file. */
@@ -141,12 +143,18 @@ export class GradingLog {
       .filter((_, run) => run < this.present || versions.has(run) || times.has(run));
   }
 
-  private addFile(student: string, file: Submission, wasShown: (attempt: Attempt) => boolean): void {
+  /** @param owners those under whom the file has been graded. It is no newer for having been in the wrong folder. */
+  private addFile(
+    student: string,
+    file: Submission,
+    owners: readonly string[],
+    wasShown: (attempt: Attempt) => boolean,
+  ): void {
     const attempts = this.listAttempts(file);
     const isLogged = (subject: string): boolean =>
       listKeys(student, file, subject).some((key) => this.runs.has(key));
     const add = (subject: string, run: number): number => {
-      const first = Math.min(run, this.findRun(student, file, subject));
+      const first = Math.min(run, ...[student, ...owners].map((one) => this.findRun(one, file, subject)));
       for (const key of listKeys(student, file, subject)) this.runs.set(key, first);
       return first;
     };

@@ -127,6 +127,15 @@ function matchRecords(
       taken.add(old);
       pairs.set(file.path, old);
     }
+  // Files that have changed places are no new uploads, whatever their folders' ids and times say.
+  const strays = present.flatMap((file) => {
+    const old = taken.has(file) ? undefined : byHash.get(getChecksum(file))?.find((one) => !taken.has(one));
+    if (old === undefined) return [];
+    taken.add(old);
+    return { file, old };
+  });
+  const entered = new Set(strays.map(({ file }) => file.origin?.label));
+  for (const { file, old } of strays) if (entered.has(old.origin.label)) pairs.set(file.path, old);
   return pairs;
 }
 

@@ -28,21 +28,20 @@ export class WorksheetTimes {
   /** By participant, and then by checksum. */
   private readonly entries = new Map<string, Map<string, WorksheetTime>>();
   /** The entries of earlier runs, under each part of their paths. */
-  private readonly byFolder: ReadonlyMap<string, readonly WorksheetTime[]>;
+  private readonly byFolder = new Map<string, WorksheetTime[]>();
   private readonly instants = new Map<string, Date | undefined>();
   private readonly timeZone: string | undefined;
 
+  /** @param moved the files that an earlier run has graded in another folder */
   constructor(
     remembered: readonly WorksheetTime[],
     moodle: readonly MoodleAssignment[],
+    moved: readonly Submission[],
     timeZone: string | undefined,
   ) {
     this.timeZone = timeZone;
     for (const entry of remembered) this.add(entry);
-    const parts = remembered.flatMap((entry) =>
-      entry.file.split('/').map((folder) => ({ ...entry, folder })),
-    );
-    this.byFolder = groupBy(parts, ({ folder }) => folder);
+    for (const entry of remembered) this.addToFolders(entry);
     const participants = moodle.flatMap((assignment) => assignment.participants);
     for (const listings of groupBy(participants, ({ row }) => row.id).values()) {
       // Any other time belongs to an earlier upload, and so to none of the new files.
@@ -50,6 +49,7 @@ export class WorksheetTimes {
       const [time, ...others] = distinct(fresh.map(({ row }) => row.submitted));
       if (time !== undefined && others.length === 0) for (const one of listings) this.addNewFiles(one, time);
     }
+    for (const file of moved) this.addMovedFile(file);
   }
 
   /** Returns undefined if the file is new, and no worksheet has a time that can be its own. */
@@ -169,6 +169,26 @@ export class WorksheetTimes {
         download: file.origin?.download ?? '',
         checksum: getChecksum(file),
       });
+    }
+  }
+
+  /** A time is that of a student's upload, so a file that was misfiled gets the one of its right folder, if that has only one. */
+  private addMovedFile(file: Submission): void {
+    const entries = this.listFolderEntries(file);
+    const [first] = entries;
+    const checksum = getChecksum(file);
+    if (first === undefined || entries.some(({ time }) => time !== first.time)) return;
+    if (this.entries.get(first.participant)?.has(checksum)) return;
+    const entry = { ...first, file: file.path, checksum };
+    this.add(entry);
+    this.addToFolders(entry);
+  }
+
+  private addToFolders(entry: WorksheetTime): void {
+    for (const folder of entry.file.split('/')) {
+      const entries = this.byFolder.get(folder) ?? [];
+      entries.push(entry);
+      this.byFolder.set(folder, entries);
     }
   }
 

@@ -14,6 +14,7 @@ import {
   isPasted,
   nameCells,
   normalizeTitle,
+  type Override,
   POINTS_UNIT,
   parseAmount,
   type RowTarget,
@@ -34,6 +35,16 @@ export interface OverrideEdit extends RowTarget {
   /** How the rows that the grader has seen spell this target. */
   readonly spellings: readonly string[];
 }
+
+/** Creates the edit that replaces some cells of a row that the grader has read. */
+export const createEdit = (row: Override, cells: Cells): OverrideEdit => ({
+  ...row,
+  cells,
+  replaces: [
+    { points: String(row.points ?? ''), 'days late': String(row.daysLate ?? ''), comment: row.comment ?? '' },
+  ],
+  spellings: [row.spelling],
+});
 
 /**
  * Applies edits to the rows that they are about, and appends the others. All other rows and columns, the title and the

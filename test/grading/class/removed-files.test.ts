@@ -1,7 +1,8 @@
 /* A course counts a file that it has graded as if it were still there. */
-import { readFileSync, renameSync, rmSync } from 'node:fs';
+import { readdirSync, readFileSync, renameSync, rmSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { type Gradebook, isFinal } from '../../../src/grading/gradebook/gradebook.js';
 import { formatCanvasCsv } from '../../../src/grading/gradebook/gradebook-csv.js';
 import { renderStudentPage } from '../../../src/grading/gradebook/student-page.js';
 import { createCourse, generals, HEADER, moodle, paxos, regrade, solved } from './grade-class.js';
@@ -304,3 +305,81 @@ test.each(['generals-retake/generals-retake.ipynb', 'review/quiz.ipynb', 'genera
     expect((await regrade(course)).allNotebooks).toContain(basename(path, '.ipynb'));
   },
 );
+
+describe("two files that were in each other's folders", () => {
+  const ESSAYS = [homework('By Ada.'), homework('By Bob.')] as const;
+  const MARKS = `${HEADER}ada,hw,W.2,1,,,For Bob\nbob,,W.2,3\n`;
+  const DEADLINE = { timeZone: PROFILE_ZONE, due: { hw: '2021-02-01' }, late: { lostPerDay: 0.1 } };
+  // Bob is two days late.
+  const participants = [
+    { id: 11, name: 'ada', submitted: '2021-02-01T15:00Z' },
+    { id: 12, name: 'bob', submitted: '2021-02-03T15:00Z' },
+  ];
+  const LAYOUTS = {
+    folders: (ada: string, bob: string): Files => ({
+      ...handIn('ada', ada, '2021-02-01 10:00'),
+      ...handIn('bob', bob, '2021-02-03 10:00'),
+    }),
+    Moodle: (ada: string, bob: string): Files => ({
+      [`submitted/${moodle('ada', 11)}/hw.ipynb`]: ada,
+      [`submitted/${moodle('bob', 12)}/hw.ipynb`]: bob,
+    }),
+  };
+
+  async function markAndExchange(layout: keyof typeof LAYOUTS) {
+    const { folder } = createWrittenCourse({
+      'course.json': JSON.stringify(DEADLINE),
+      'worksheet.csv': downloadWorksheet({ participants, maximum: 6 }),
+      ...LAYOUTS[layout](ESSAYS[1], ESSAYS[0]),
+    });
+    const options = layout === 'Moodle' ? { students: join(folder, 'worksheet.csv') } : {};
+    await regrade(folder, {}, options);
+    expect(listPoints(await regrade(folder, { 'overrides.csv': MARKS }, options))).toEqual([1, 2.4]);
+    for (const name of readdirSync(join(folder, 'submitted'))) remove(folder, name);
+    await regrade(folder);
+    writeFiles(folder, LAYOUTS[layout](...ESSAYS));
+    return { folder, options };
+  }
+  const listPoints = ({ grades }: Gradebook) =>
+    grades
+      .filter(({ id }) => id === 'W.2')
+      .sort((a, b) => a.student.localeCompare(b.student))
+      .map((grade) => (isFinal(grade) ? grade.points : 'open'));
+
+  test.each([
+    ['folders', false],
+    ['Moodle', false],
+    ['Moodle', true],
+  ] as const)(
+    "take their marks along, and get their own student's time (%s, worksheet: %s)",
+    async (layout, hasWorksheet) => {
+      const { folder, options } = await markAndExchange(layout);
+      for (const _ of ['first run', 'second run']) {
+        const results = await regrade(folder, {}, hasWorksheet ? options : {});
+        expect([listPoints(results), results.recalled]).toEqual([[3, 0.8], []]);
+        expect(renderStudentPage('bob', results)).toContain('For Bob');
+        expect(renderStudentPage('ada', results)).not.toContain('For Bob');
+      }
+    },
+  );
+
+  test('have their marks under the right names in the overrides, where they can be corrected', async () => {
+    const { folder } = await markAndExchange('folders');
+    await regrade(folder);
+    const rows = readFileSync(join(folder, 'overrides.csv'), 'utf8');
+    const corrected = rows.replace(/^(ada,hw,#?W\.2),3/m, '$1,4');
+    expect(listPoints(await regrade(folder, { 'overrides.csv': corrected }))).toEqual([4, 0.8]);
+  });
+
+  test('await the teacher if the marks were exchanged too', async () => {
+    const { folder } = await markAndExchange('folders');
+    const results = await regrade(folder, { 'overrides.csv': `${HEADER}ada,hw,W.2,3\nbob,hw,W.2,1\n` });
+    expect(listPoints(results)).toEqual(['open', 'open']);
+  });
+
+  test("differ from a resubmitted copy of another student's removed file, who keeps the grade", async () => {
+    const { folder } = await markAndExchange('Moodle');
+    remove(folder, moodle('bob', 12));
+    expect(listPoints(await regrade(folder))).toEqual(['open', 2.4]);
+  });
+});
