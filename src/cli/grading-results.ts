@@ -16,6 +16,7 @@ import type { ClassResults } from '../grading/gradebook/grade-class.node.js';
 import {
   awaitsMark,
   collapseGroups,
+  findPossible,
   formatLatenessRow,
   formatPointsRow,
   type Gradebook,
@@ -31,13 +32,14 @@ import {
   listOpenTotals,
 } from '../grading/gradebook/gradebook-csv.js';
 import { isGraderPage } from '../grading/gradebook/html-page.js';
+import { differInPossiblePoints } from '../grading/gradebook/possible-points.js';
 import { nameStudentPages, renderStudentPage, toFileName } from '../grading/gradebook/student-page.js';
 import { renderAnswers } from '../grading/marking/render-answers.node.js';
 import { differInLateness } from '../grading/marking/review.js';
 import { addByteOrderMark, OVERRIDE_COLUMNS } from '../grading/settings/override-rows.js';
 import { readText, type Warn } from '../grading/settings/read-text.node.js';
 import { removeFile, writeFileAtomically } from '../util/atomic-write.node.js';
-import { formatCount } from '../util/format-text.js';
+import { formatCount, formatList } from '../util/format-text.js';
 import { ignoreInGit } from '../util/ignore-in-git.node.js';
 import { isSameFile } from '../util/same-file.node.js';
 
@@ -212,18 +214,34 @@ async function writePlatformFiles(
   return filled?.exported ?? [];
 }
 
-/** On both platforms, a gradebook import erases the grade of a cell without a number. Moodle's needs email addresses. */
+/**
+ * On both platforms, a gradebook import erases the grade of a cell without a number, and a column has one maximum. Moodle's needs
+ * email addresses.
+ */
 function warnOfImports(gradebook: Gradebook, { totals, canvas, moodle }: ResultPaths): string[] {
+  const { grades, handouts, students } = gradebook;
   const open = listOpenTotals(gradebook);
-  if (open.length === 0) return [];
+  const mixed = handouts
+    .map(({ name }) => name)
+    .filter((name) => differInPossiblePoints(grades.filter(({ notebook }) => notebook === name)));
   if (canvas !== undefined)
-    return [`${canvas} leaves out these students, whose total is open: ${open.join('; ')}.`];
+    return [
+      ...(open.length > 0
+        ? [`${canvas} leaves out these students, whose total is open: ${open.join('; ')}.`]
+        : []),
+      ...mixed.map(
+        (name) =>
+          `The possible points of ${name} differ between students, so ${canvas} scales each total to ${findPossible(grades, name)}. Check that Canvas's assignment has that maximum.`,
+      ),
+    ];
   const mayBeImported =
-    totals !== undefined && moodle === undefined && gradebook.students.some(({ entry }) => entry?.email);
-  return mayBeImported
-    ? [
-        `Do not import ${totals} yet: it has - for an open total, and Moodle's import erases the grade of such a cell. The worksheet of --moodle is safe to upload.`,
-      ]
+    totals !== undefined && moodle === undefined && students.some(({ entry }) => entry?.email);
+  const reasons = [
+    open.length > 0 && "it has - for an open total, and Moodle's import erases the grade of such a cell",
+    mixed.length > 0 && `its totals for ${formatList(mixed)} are out of different possible points`,
+  ].filter(Boolean);
+  return mayBeImported && reasons.length > 0
+    ? [`Do not import ${totals} yet: ${reasons.join('; ')}. The worksheet of --moodle is safe to upload.`]
     : [];
 }
 

@@ -11,6 +11,7 @@ import {
   sumPossible,
 } from './gradebook.js';
 import { sumColumn } from './gradebook-csv.js';
+import { differInPossiblePoints } from './possible-points.js';
 
 /** Renders the table, and the banner under which the page's script shows one student's answers. */
 export function renderClassTable(
@@ -18,13 +19,22 @@ export function renderClassTable(
   linkStudent: (student: string) => string | undefined,
 ): string {
   const names = handouts.map(({ name }) => name);
-  const byStudent = groupBy(
-    grades.filter(({ notebook }) => names.includes(notebook)),
-    ({ student }) => student,
-  );
-  const possible = names.map((name) => ({ name, of: findPossible(grades, name) }));
-  const titles = [...possible, { name: 'Total', of: sumPossible(possible) }].map(
-    ({ name, of }) => `<th scope="col" class="number">${escapeMarkup(name)}<small>of ${of}</small></th>`,
+  const counted = grades.filter(({ notebook }) => names.includes(notebook));
+  const byStudent = groupBy(counted, ({ student }) => student);
+  const notebooks = names.map((name) => ({
+    name,
+    of: findPossible(counted, name),
+    isMixed: differInPossiblePoints(counted.filter(({ notebook }) => notebook === name)),
+  }));
+  const total = {
+    name: 'Total',
+    of: sumPossible(notebooks),
+    isMixed: notebooks.some(({ isMixed }) => isMixed),
+  };
+  const columns = [...notebooks, total];
+  const titles = columns.map(
+    ({ name, of, isMixed }) =>
+      `<th scope="col" class="number">${escapeMarkup(name)}${isMixed ? '' : renderMaximum(of)}</th>`,
   );
   const rows = students
     .toSorted((a, b) => compareNames(a.name, b.name))
@@ -39,8 +49,9 @@ export function renderClassTable(
               `<div>${escapeMarkup(`${names.length > 1 ? `${names[i]}: ` : ''}${describe(sheet)}`)}</div>`,
           )
           .join('');
+      const sums = [...sheets, own].map((sheet, i) => renderSum(sheet, columns[i]?.isMixed === true));
       const link = `<a href="#answers" data-student="${escapeMarkup(name)}" data-feedback="${escapeMarkup(linkStudent(name) ?? '')}">${escapeMarkup(name)}</a>`;
-      return `<tr><th scope="row" dir="auto">${link}</th>${[...sheets, own].map(renderSum).join('')}<td>${describeEach(describeLateness)}</td><td class="reasons">${describeEach(explainOpenTotal)}</td></tr>`;
+      return `<tr><th scope="row" dir="auto">${link}</th>${sums.join('')}<td>${describeEach(describeLateness)}</td><td class="reasons">${describeEach(explainOpenTotal)}</td></tr>`;
     });
   return `<div class="class-table" role="region" aria-label="Students"><table>
 <thead><tr><th scope="col">Student</th>${titles.join('')}<th scope="col">Days late</th><th scope="col">Open because of</th></tr></thead>
@@ -49,11 +60,15 @@ export function renderClassTable(
 <p id="answers" tabindex="-1" hidden><strong></strong> <a target="_blank">Feedback page, with all answers</a> <button>Show all students</button></p>`;
 }
 
-function renderSum(grades: readonly GradebookRow[]): string {
+const renderMaximum = (of: number): string => `<small>of ${of}</small>`;
+
+/** @param isMixed whether the column's students have different possible points, so that its title has none */
+function renderSum(grades: readonly GradebookRow[], isMixed: boolean): string {
+  const maximum = isMixed ? renderMaximum(sumPossible(grades)) : '';
   const sum = sumColumn(grades);
-  if (sum === null) return '<td class="number open">open</td>';
+  if (sum === null) return `<td class="number open">open${maximum}</td>`;
   const isMissing = grades.length > 0 && grades.every(({ verdict }) => verdict === 'missing');
-  return `<td class="number">${sum}${isMissing ? '<small>missing</small>' : ''}</td>`;
+  return `<td class="number">${sum}${maximum}${isMissing ? '<small>missing</small>' : ''}</td>`;
 }
 
 function describeLateness(grades: readonly GradebookRow[]): string {

@@ -1,5 +1,6 @@
 /* What the upload accepts follows Moodle's mod/assign/feedback/offline. */
 import { DateTime } from 'luxon';
+import { groupBy } from '../../util/collections.js';
 import { ArgumentError } from '../../util/errors.js';
 import { formatList } from '../../util/format-text.js';
 import { escapeFormula } from '../settings/override-rows.js';
@@ -65,6 +66,7 @@ export function fillWorksheet(gradebook: Gradebook, warn: Warn): FilledWorksheet
   const changes: Change[] = [];
   const entered: string[] = [];
   const open: string[] = [];
+  const sums: { readonly student: string | undefined; readonly possible: number }[] = [];
   const titles = header.slice(0, Math.max(columns.id, columns.grade, columns.graded) + 1);
   const filled = rows.flatMap((row) => {
     const student = assignment.participants.find((one) => one.row === row)?.student.name;
@@ -73,10 +75,7 @@ export function fillWorksheet(gradebook: Gradebook, warn: Warn): FilledWorksheet
       if (student !== undefined && possible > 0) open.push(student);
       return [];
     }
-    if (possible !== maximum)
-      warn(
-        `The ${possible} points of ${formatList(notebooks)} are scaled to the maximum of ${maximum} in ${path}.`,
-      );
+    sums.push({ student, possible });
     const before = row.cells[columns.grade] ?? '';
     const graded = formatGradedTime(row.cells[columns.graded] ?? '', assignment.timeZone);
     if (isEntered) entered.push(`${student} (${before}, computed ${grade})`);
@@ -92,6 +91,13 @@ export function fillWorksheet(gradebook: Gradebook, warn: Warn): FilledWorksheet
     });
     return [cells];
   });
+  for (const [possible, same] of groupBy(sums, (one) => one.possible)) {
+    if (possible === maximum) continue;
+    const whose = same.length === sums.length ? '' : ` for ${same.map(({ student }) => student).join('; ')}`;
+    warn(
+      `The ${possible} points of ${formatList(notebooks)} are scaled to the maximum of ${maximum} in ${path}${whose}.`,
+    );
+  }
   if (open.length > 0)
     warn(`The filled worksheet leaves out these students, whose total is open: ${open.join('; ')}.`);
   if (entered.length > 0)

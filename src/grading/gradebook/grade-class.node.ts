@@ -61,6 +61,7 @@ import { keepFinalGrades } from './keep-final-grades.js';
 import { LatenessJudge } from './lateness.node.js';
 import { findHandout, type MergeOptions, mayCountElsewhere, mergeGrades } from './merge-grades.node.js';
 import { moveMisfiledMarks } from './misfiled-marks.node.js';
+import { warnOfOtherPossiblePoints } from './possible-points.js';
 import { recallAttempts, recordFiles } from './recorded-files.node.js';
 import { listKeptAssignments, warnOfKeptAssignments } from './retired-assignments.js';
 import { UntimedWork } from './untimed-work.js';
@@ -341,6 +342,7 @@ export async function gradeClass(folder: string, options: ClassOptions): Promise
   const due = survey.handouts
     .filter(({ name }) => grades.some((one) => one.notebook === name && one.assignment !== '' && !one.notDue))
     .sort((a, b) => compareNames(a.name, b.name));
+  warnOfOtherPossiblePoints(grades, due, found.files, warn);
   warnOfGaps(survey.students, overrides, deadlines, warn);
   for (const name of selection?.filter((name) => !grades.some(({ notebook }) => notebook === name)) ?? [])
     warn(`Nobody handed in ${name}, so it has no grades.`);

@@ -8,7 +8,9 @@ import {
   type Gradebook,
   isFinal,
   isPending,
+  roundPoints,
   sumFinal,
+  sumPossible,
   toCourseGrade,
 } from './gradebook.js';
 
@@ -100,11 +102,13 @@ export function formatTotalsCsv({ grades, students, handouts }: Results): string
 /**
  * Formats the totals for Canvas. It requires these five columns in this order, identifies students by id or else by
  * login, and creates an assignment for each new column, with the maximum points from the second row.
+ * A column has one maximum, so a total with other possible points is scaled to it.
  * An empty cell would erase a grade, so a student with an open total has no row.
  */
 export function formatCanvasCsv({ grades, students, handouts }: Results): string {
   const byStudent = groupBy(grades, ({ student }) => student);
   const open = listOpenTotals({ grades, handouts });
+  const columns = handouts.map(({ name }) => ({ name, maximum: findPossible(grades, name) }));
   return formatRows([
     [
       'Student',
@@ -114,7 +118,7 @@ export function formatCanvasCsv({ grades, students, handouts }: Results): string
       'Section',
       ...handouts.map(({ name }) => escapeFormula(name)),
     ],
-    ['Points Possible', '', '', '', '', ...handouts.map(({ name }) => findPossible(grades, name))],
+    ['Points Possible', '', '', '', '', ...columns.map(({ maximum }) => maximum)],
     ...students
       .filter(({ name }) => !open.includes(name))
       .map((student) => {
@@ -133,7 +137,7 @@ export function formatCanvasCsv({ grades, students, handouts }: Results): string
           escapeFormula(name),
           ...known,
           '',
-          ...handouts.map((one) => sumColumn(selectNotebook(own, one.name)) ?? ''),
+          ...columns.map((one) => scaleColumn(selectNotebook(own, one.name), one.maximum)),
         ];
       }),
   ]);
@@ -166,6 +170,12 @@ const selectNotebook = (grades: readonly CourseGrade[], notebook: string): Cours
 /** A notebook whose assignments are all optional has no grades for a student who did not hand it in. */
 export const sumColumn = (grades: readonly CourseGrade[]): number | null =>
   grades.length === 0 ? 0 : sumFinal(grades);
+
+function scaleColumn(grades: readonly CourseGrade[], maximum: number): number | '' {
+  const [points, possible] = [sumColumn(grades), sumPossible(grades)];
+  if (points === null) return '';
+  return possible === 0 ? points : roundPoints((points * maximum) / possible);
+}
 
 /** Keeps logins such as `+49123` and `@ada`, which platforms match exactly. A spreadsheet computes nothing from them. */
 const escapeLogin = (login: string): string =>

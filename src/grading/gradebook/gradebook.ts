@@ -215,10 +215,10 @@ export const sumPoints = (grades: readonly CourseGrade[]): number =>
 export const sumFinal = (grades: readonly CourseGrade[]): number | null =>
   grades.length > 0 && grades.every(isFinal) ? sumPoints(grades) : null;
 
-/** Finds a notebook's possible points. If students have different editions, they are those of the most students. */
+/** Finds a notebook's possible points. If they differ, they are those of the most students for whom anything counts. */
 export function findPossible(grades: readonly CourseGrade[], notebook: string): number {
   const own = grades.filter((grade) => grade.notebook === notebook);
-  const sums = [...groupBy(own, ({ student }) => student).values()].map(sumPossible);
+  const sums = [...groupBy(own, ({ student }) => student).values()].map(sumPossible).filter((sum) => sum > 0);
   const [most] = [...groupBy(sums, (sum) => sum)].sort(([a, x], [b, y]) => y.length - x.length || b - a);
   return most?.[0] ?? 0;
 }

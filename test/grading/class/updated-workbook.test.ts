@@ -207,7 +207,11 @@ describe('a class with copies and marks of 1.5.0 and 1.6.0', () => {
       /^The possible points of 09b\S+ were 4 and are now 7 .*slowChains.* for eli; fox\.$/m,
     );
     expect(output).toMatch(/^The possible points of 09b.*'oralVotes' from 0 to 2.* for ada; bob\.$/m);
-    expect(await run('grade . --workers 1')).not.toMatch(/possible points|changed/);
+    const repeated = await run('grade . --workers 1');
+    expect(repeated).not.toMatch(/are now|changed/);
+    expect(repeated).toMatch(
+      /^09\S+ has \d+ possible points, but other assignments count for these students: /m,
+    );
     expect(csvParse(read('results/grades.csv'))).toEqual(grades);
   });
 
