@@ -73,14 +73,16 @@ export async function writeResults(results: ClassResults, paths: ResultPaths): P
   const unaddressed = students
     .filter(({ entry }) => entry && entry.email === undefined)
     .map(({ name }) => name);
-  const isOmitted = totals !== undefined && students.some(({ entry }) => entry?.email);
-  const omitted = isOmitted ? ` and were left out of ${totals}` : '';
+  const hasAddresses = totals !== undefined && students.some(({ entry }) => entry?.email);
+  const remedy = hasAddresses
+    ? ` Moodle refuses ${totals} until you give their rows an address, or delete them.`
+    : '';
   const warnings = [
     ...(roster && unlisted.length > 0
-      ? [`These students are not in ${roster}${omitted}: ${unlisted.join(', ')}.`]
+      ? [`These students are not in ${roster}: ${unlisted.join(', ')}.${remedy}`]
       : []),
-    ...(isOmitted && unaddressed.length > 0
-      ? [`These students have no email address in ${roster}${omitted}: ${unaddressed.join(', ')}.`]
+    ...(hasAddresses && unaddressed.length > 0
+      ? [`These students have no email address in ${roster}: ${unaddressed.join(', ')}.${remedy}`]
       : []),
     ...gradebook.warnings,
   ];

@@ -67,27 +67,23 @@ const needsOverride = (grade: CourseGrade): boolean => isPending(grade) && !grad
 const MOODLE_NO_GRADE = '-';
 
 /**
- * Formats one row per student and one column per notebook, for Moodle and other platforms. If the roster has email
- * addresses, they get a column, and students without one are omitted, because Moodle rejects unknown users.
+ * Formats one row per student and one column per notebook. If the roster has email addresses, they get a column, by which
+ * Moodle's import identifies students.
  */
 export function formatTotalsCsv({ grades, students, handouts }: Results): string {
   const hasAddresses = students.some(({ entry }) => entry?.email);
   const hasPending = grades.some(needsOverride);
   const byStudent = groupBy(grades, ({ student }) => student);
-  const rows = students.flatMap((student) => {
-    const email = student.entry?.email;
-    if (hasAddresses && email === undefined) return [];
+  const rows = students.map((student) => {
     const own = byStudent.get(student.name) ?? [];
     const columns = handouts.map(({ name }) => selectNotebook(own, name));
     const sums = [...columns.map(sumColumn), columns.length === 0 ? null : sumColumn(columns.flat())];
     const awaited = own.filter(needsOverride).map((grade) => `#${getLastingName(grade)}`);
     return [
-      [
-        escapeFormula(student.name),
-        ...(email === undefined ? [] : [escapeLogin(email)]),
-        ...sums.map((sum) => sum ?? MOODLE_NO_GRADE),
-        ...(hasPending ? [awaited.join(' ')] : []),
-      ],
+      escapeFormula(student.name),
+      ...(hasAddresses ? [escapeLogin(student.entry?.email ?? '')] : []),
+      ...sums.map((sum) => sum ?? MOODLE_NO_GRADE),
+      ...(hasPending ? [awaited.join(' ')] : []),
     ];
   });
   const header = [

@@ -101,11 +101,11 @@ test('with per-student inputs, grade checks each answer against the inputs of th
   expect(await called(grade, folder)).toMatchObject({
     code: 0,
     stderr: expect.stringMatching(
-      /^These students are not in class\.csv and were left out of .*totals\.csv: bob, eve, zoe\.\n/,
+      /^These students are not in class\.csv: bob, eve, zoe\. Moodle refuses .*totals\.csv until /,
     ),
   });
   expect(readFileSync(join(folder, 'course/results/totals.csv'), 'utf8')).toBe(
-    'student,email,generals,total\nAda Lovelace,ada@example.org,1,1\n',
+    'student,email,generals,total\nAda Lovelace,ada@example.org,1,1\nbob,,0,0\neve,,0,0\nzoe,,0,0\n',
   );
   const rows = readFileSync(join(folder, 'course/results/grades.csv'), 'utf8').trim().split('\n').slice(1);
   const points = rows.map((row) => row.split(',')).map(([student, , , points]) => `${student} ${points}`);

@@ -227,7 +227,12 @@ describe('students', () => {
       'roster.csv': `Identifier,Full name,Email\n${a},Wei Chen,a@x.org\n${b},Wei Chen,b@x.org\n`,
     });
     const unsure = await grade(chens, roster('', ''));
-    expect(unsure.totals).toEqual(['Wei Chen (a@x.org),a@x.org,-,-', 'Wei Chen (b@x.org),b@x.org,-,-']);
+    expect(unsure.totals).toEqual([
+      'Wei Chen_12_assignsubmission_file,,0,0',
+      'Wei Chen_13_assignsubmission_file,,2,2',
+      'Wei Chen (a@x.org),a@x.org,-,-',
+      'Wei Chen (b@x.org),b@x.org,-,-',
+    ]);
     expect(unsure.warningText).toContain('matches several students');
     expect(formatGradesCsv(unsure.grades)).toContain('\nWei Chen (a@x.org),generals,4.1,,2,missing,');
     expect(renderStudentPage('Wei Chen (a@x.org)', unsure)).toContain('5 more await your teacher');
@@ -238,7 +243,7 @@ describe('students', () => {
   test('get a pending grade instead of zero if an unidentified submission may be theirs', async () => {
     const roster = { 'roster.csv': 'Name,Email\nIda Berg,ida@x.org\n' };
     const { totals } = await grade({ 'Ida Berg/a.ipynb': generals, 'iberg/a.ipynb': paxos }, roster);
-    expect(totals).toEqual(['Ida Berg,ida@x.org,2,-,-']);
+    expect(totals).toEqual(['Ida Berg,ida@x.org,2,-,-', 'iberg,,-,2,-']);
   });
 
   test('are identified from Canvas file names, including late, anonymous and resubmitted ones', async () => {

@@ -88,7 +88,7 @@ test('an upload that matches several students of the roster opens their grades f
     { 'a@x.org/a.ipynb': generals, 'a@x.org/b.ipynb': paxos, 'Wei Chen/a.ipynb': solved },
     { ...DUE, 'roster.csv': 'Name,Email\nWei Chen,a@x.org\nWei Chen,b@x.org\n' },
   );
-  expect(totals[0]).toBe('Wei Chen (a@x.org),a@x.org,-,2,-');
+  expect(totals).toContain('Wei Chen (a@x.org),a@x.org,-,2,-');
 });
 
 test('an answer that is no longer among the files is not announced as changed', async () => {

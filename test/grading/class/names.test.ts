@@ -56,7 +56,7 @@ Participant 11,Wei Li,a@x.org,Submitted for grading,,5.00,"Monday, 1 February 20
 test('a name that fits two students is settled by adding it to the right row', async () => {
   const submitted = { 'Li Wei/a.ipynb': solved };
   const open = await grade(submitted, { ...DUE, 'roster.csv': REVERSED });
-  expect(open.totals).toEqual(['Wei Li,a@x.org,-,-', 'Li Wei,b@x.org,-,-']);
+  expect(open.totals).toEqual(['Li Wei (2),,5,5', 'Wei Li,a@x.org,-,-', 'Li Wei,b@x.org,-,-']);
   const { totals } = await grade(submitted, {
     ...DUE,
     'roster.csv': REVERSED.replace('b@x.org', 'b@x.org,Li Wei'),

@@ -162,7 +162,7 @@ describe('group submissions', () => {
   test('are not attributed to a student who has the same id', async () => {
     const roster = { 'roster.csv': createWorksheet([{ id: 31, name: 'Cy Cole' }]) };
     const { totals } = await grade({ [`${moodle('Byzantines', 31)}/a.ipynb`]: solved }, roster);
-    expect(totals).toEqual(['Cy Cole,Cy@x.org,-,-']);
+    expect(totals).toEqual(['Byzantines,,5,5', 'Cy Cole,Cy@x.org,-,-']);
   });
 
   test("are marked once, and a member's own override takes precedence over the group's", async () => {
@@ -242,7 +242,7 @@ describe("an untouched copy in an earlier week's upload", () => {
   test("gives no zero while a group's members are unknown", async () => {
     const all = { ...submitted, [`${moodle('Team Red', 7)}/b.ipynb`]: paxos };
     const { totals } = await grade(all, { 'roster.csv': 'Name,Email\nAnn Able,ann@x.org\n' });
-    expect(totals).toEqual(['Ann Able,ann@x.org,5,-,-']);
+    expect(totals).toEqual(['Ann Able,ann@x.org,5,-,-', 'Team Red,,-,2,-']);
   });
 
   test('gives no zero if Moodle has a submission that the download lacks', async () => {
