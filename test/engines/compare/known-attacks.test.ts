@@ -8,6 +8,7 @@ import {
   explain,
   inRounds,
   machine,
+  oralMessages,
   phaseKing,
   range,
   system,
@@ -128,6 +129,45 @@ test.each(
     // Three points for the search, and three for sampling.
     for (const [i, { success }] of compare(protocol, grid, { seed }).entries())
       expect(success.rate).toBeLessThan(runPlainLoop(rules, attacks[i]!) + 0.06);
+  },
+);
+
+/**
+ * Returns how often the eight loyal lieutenants of OM(2) agree. The commander orders 1 to four of them, and lieutenant 1 tells five
+ * that it has heard 1. Silence counts as 0, and a loss takes all that one node sends to another in a round.
+ */
+function runCloseSplit(loss: number): number {
+  const [trials, random, nodes] = [2_000, seedrandom.alea('1'), range(0, 9, 1)];
+  let successes = 0;
+  for (let trial = 0; trial < trials; trial++) {
+    const isLost = [0, 1, 2].map(() => nodes.map(() => nodes.map(() => random() < loss)));
+    const relay = (round: number, from: number, order: number, others: number[]): number[] => {
+      const heard = nodes.map((to) =>
+        from <= 1
+          ? Number(round === from && to >= 2 && to <= 5 + from)
+          : isLost[round]![from]![to]
+            ? 0
+            : order,
+      );
+      if (round === 2) return heard;
+      const relayed = others.map((one, i) => relay(round + 1, one, heard[one]!, others.toSpliced(i, 1)));
+      const listVotes = (to: number) => others.map((one, i) => (one === to ? heard[to]! : relayed[i]![to]!));
+      return nodes.map((to) => Number(count(listVotes(to), 1) > others.length / 2));
+    };
+    successes += Number(new Set(relay(0, 0, 0, nodes.slice(1)).slice(2)).size === 1);
+  }
+  return successes / trials;
+}
+
+test.each([1, 3, 5])(
+  'against oral messages with seed %i, two traitors leave a majority that one loss overturns',
+  { tags: ['release'] },
+  (seed) => {
+    captureWarnings();
+    const rows = compare(oralMessages, { nodes: 10, traitors: 2, loss: [0, 0.05, 0.1, 0.2, 0.3] }, { seed });
+    const known = runCloseSplit(0.05);
+    expect(known).toBeLessThan(0.25);
+    expect(rows[1]!.success.rate).toBeLessThan(known + 0.06);
   },
 );
 
