@@ -44,25 +44,24 @@ export async function forgetWork(
         : `The recorded grade of ${name} is that of the group ${group}. To remove it for all members, use --forget "${group}".`,
     );
   }
-  const others = own.filter((file) => !forgotten.includes(file));
-  const isLeaving = others.length === 0 && student?.entry === undefined;
-  const isObsolete = ({ notebook = '' }: Override): boolean =>
-    forgotten.some((file) => listRecordedNotebooks(file).includes(notebook)) &&
-    !others.some(({ handouts }) => handouts.some((one) => one.name === notebook));
-  // A student who stays in the class keeps an extension.
-  const cells = {
-    points: '',
-    'days late': '',
-    comment: '',
-    'answer id': '',
-    ...(isLeaving && { extension: '' }),
+  const paths = new Set(forgotten.map((file) => file.path));
+  const isLeaving = own.every((file) => paths.has(file.path)) && student?.entry === undefined;
+  // A group's members may have rows of their own for its file.
+  const isObsolete = ({ student: owner, notebook = '' }: Override): boolean => {
+    const files = owner === name ? own : listWork(students.find((one) => one.name === owner)?.uploads ?? []);
+    return (
+      files.some((file) => paths.has(file.path) && listRecordedNotebooks(file).includes(notebook)) &&
+      !files.some(({ path, handouts }) => !paths.has(path) && handouts.some((one) => one.name === notebook))
+    );
   };
-  const edits = overrides
-    .filter((row) => row.student === name && (isLeaving || isObsolete(row)))
-    .map((row) => createEdit(row, cells));
+  const cells = { points: '', 'days late': '', comment: '', 'answer id': '' };
+  const edits = overrides.flatMap((row) => {
+    if (isLeaving && row.student === name) return createEdit(row, { ...cells, extension: '' });
+    // A student who stays in the class keeps an extension.
+    return isObsolete(row) ? createEdit(row, cells) : [];
+  });
   if (path !== undefined && edits.length > 0)
     await writeFileAtomically(path, addByteOrderMark(editOverrides(readText(path), path, edits)));
-  const paths = new Set(forgotten.map((file) => file.path));
   return {
     files: [...replaced, ...[...origins].flatMap(([present, file]) => (paths.has(present) ? [] : file))],
     note: `Removed the recorded grades of ${name} for ${formatList([...paths])}${edits.length > 0 ? `, and cleared their rows in ${path}` : ''}.`,

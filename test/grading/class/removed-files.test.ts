@@ -280,7 +280,7 @@ test("a group's grade is forgotten under the group's name, and not under a membe
     {
       ...configure({ students: 'class.csv', late: undefined }),
       'class.csv': 'Name,Group\nada,Red\nbob,Red\ncy,Blue\n',
-      'overrides.csv': `${HEADER}Red,generals,4.1,1\n`,
+      'overrides.csv': `${HEADER}Red,generals,4.1,1\nada,generals,4.1,2\n`,
     },
   );
   await regrade(course);
