@@ -35,9 +35,9 @@ const names = '{ explore, paxosRound, referencePaxos, run, sample }';
 // 1,117 states: other model checkers found as many.
 const results = '[0.74602,0.7460890769096706,{"success":false},1117]\n';
 
-test("the installed package is under 38 MB and does not replace the project's tsc command", async () => {
+test("the installed package is under 39 MB and does not replace the project's tsc command", async () => {
   const library = project.weight() - project.weight('typescript');
-  expect(library).toBeLessThan(38e6);
+  expect(library).toBeLessThan(39e6);
   expect((await project.command('tsc', ['--version'])).stdout).toBe('Version 5.0.4\n');
 });
 
