@@ -189,8 +189,10 @@ test.each(['first', 'last'])(
   'games of release 1.9.0 that come %s in a page leave new games as they are, and can be won',
   async (order) => {
     const stored = readPackedFile<string>('766dd7e3', 'games.json.gz');
+    // The layouts can be compared only if a note has today's words.
+    const table = stored.table.replaceAll(' for attack, ', ' for attack and ');
     const games = {
-      old: `<div id="old">${stored.board}${stored.table}</div>`,
+      old: `<div id="old">${stored.board}${table}</div>`,
       fresh: `<div id="new">${challenge('lone attack').html}${challenge('three generals').html}</div>`,
     };
     const measure = async (id: string, html: string) => {

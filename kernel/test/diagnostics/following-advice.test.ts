@@ -251,12 +251,20 @@ describe('after the first cell', () => {
   test.each([
     ['(nodes: number)', '({ nodes }: { nodes: number })'],
     ['(nodes)', '({ nodes })'],
-  ])('a builder for tolerance that takes %s is told to take %s', async (given, advised) => {
+  ])('a function of a size that takes %s is told to take %s', async (given, advised) => {
     const code = `
-      const question = { properties: [termination], values: [0, 1] };
-      tolerance(${given} => system({ nodes, role: ownBit }), { nodes: [3], traitors: [1] }, question).length`;
+      const buildSmall = (build: (size: { nodes: number; traitors: number }) => object) => build({ nodes: 3, traitors: 1 });
+      buildSmall(${given} => system({ nodes, role: ownBit }))`;
     expect(await fail(code)).toContain(`Write its parameter in braces: ${advised}`);
     await succeed(code.replace(given, advised));
+  });
+
+  test('a builder for tolerance that takes a number is told to take an object', async () => {
+    const code = `
+      const question = { properties: [termination], values: [0, 1], limits: { steps: 1000 } };
+      tolerance((nodes: number) => system({ nodes, role: ownBit }), { nodes: [3], traitors: [1] }, question).length`;
+    expect(await fail(code)).toContain('as one object. Write ({ nodes, traitors }) =>');
+    await succeed(code.replace('(nodes: number)', '({ nodes, traitors })'));
   });
 
   test('a builder for sweep that takes a number is told to take an object', async () => {
