@@ -190,7 +190,7 @@ test.each(['first', 'last'])(
   async (order) => {
     const stored = readPackedFile<string>('766dd7e3', 'games.json.gz');
     // The layouts can be compared only if a note has today's words.
-    const table = stored.table.replaceAll(' for attack, ', ' for attack and ');
+    const table = stored.table!.replaceAll(' for attack, ', ' for attack and ');
     const games = {
       old: `<div id="old">${stored.board}${table}</div>`,
       fresh: `<div id="new">${challenge('lone attack').html}${challenge('three generals').html}</div>`,
