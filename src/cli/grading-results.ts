@@ -223,9 +223,7 @@ async function writePlatformFiles(
 function warnOfImports(gradebook: Gradebook, { totals, canvas, moodle }: ResultPaths): string[] {
   const { grades, handouts, students } = gradebook;
   const open = listOpenTotals(gradebook);
-  const mixed = handouts
-    .map(({ name }) => name)
-    .filter((name) => differInPossiblePoints(grades.filter(({ notebook }) => notebook === name)));
+  const mixed = handouts.map(({ name }) => name).filter((name) => differInPossiblePoints(grades, name));
   if (canvas !== undefined)
     return [
       ...(open.length > 0

@@ -24,7 +24,7 @@ export function renderClassTable(
   const notebooks = names.map((name) => ({
     name,
     of: findPossible(counted, name),
-    isMixed: differInPossiblePoints(counted.filter(({ notebook }) => notebook === name)),
+    isMixed: differInPossiblePoints(counted, name),
   }));
   const total = {
     name: 'Total',
@@ -43,10 +43,10 @@ export function renderClassTable(
       const sheets = names.map((notebook) => own.filter((grade) => grade.notebook === notebook));
       const describeEach = (describe: (sheet: readonly GradebookRow[]) => string): string =>
         sheets
+          .map(describe)
           .map(
-            (sheet, i) =>
-              describe(sheet) &&
-              `<div>${escapeMarkup(`${names.length > 1 ? `${names[i]}: ` : ''}${describe(sheet)}`)}</div>`,
+            (text, i) =>
+              text && `<div>${escapeMarkup(`${names.length > 1 ? `${names[i]}: ` : ''}${text}`)}</div>`,
           )
           .join('');
       const sums = [...sheets, own].map((sheet, i) => renderSum(sheet, columns[i]?.isMixed === true));

@@ -342,7 +342,8 @@ export async function gradeClass(folder: string, options: ClassOptions): Promise
   const due = survey.handouts
     .filter(({ name }) => grades.some((one) => one.notebook === name && one.assignment !== '' && !one.notDue))
     .sort((a, b) => compareNames(a.name, b.name));
-  warnOfOtherPossiblePoints(grades, due, found.files, warn);
+  const gone = new Set(found.files.flatMap(({ path, recorded }) => (recorded ? path : [])));
+  warnOfOtherPossiblePoints(grades, due, gone, warn);
   warnOfGaps(survey.students, overrides, deadlines, warn);
   for (const name of selection?.filter((name) => !grades.some(({ notebook }) => notebook === name)) ?? [])
     warn(`Nobody handed in ${name}, so it has no grades.`);
@@ -360,7 +361,7 @@ export async function gradeClass(folder: string, options: ClassOptions): Promise
     grades,
     changes,
     kept,
-    recalled: listRecalled(grades, found),
+    recalled: listRecalled(grades, gone),
     allNotebooks: survey.handouts.map(({ name }) => name),
     courseId: recordPath && record.id,
     files,
@@ -387,8 +388,7 @@ function readResults(out: string | undefined): RecordedGrade[] {
   return hasResults ? parseEarlierGrades(readFileSync(out, 'utf8')) : [];
 }
 
-function listRecalled(grades: readonly GradebookRow[], { files }: ClassSurvey): string[] {
-  const gone = new Set(files.flatMap(({ path, recorded }) => (recorded ? path : [])));
+function listRecalled(grades: readonly GradebookRow[], gone: ReadonlySet<string>): string[] {
   const sheets = groupBy(grades, ({ student, notebook }) => `${student}, ${notebook}`);
   return [...sheets].flatMap(([title, own]) => {
     const paths = [...new Set(own.flatMap(listSources))].filter((path) => gone.has(path));

@@ -215,10 +215,15 @@ export const sumPoints = (grades: readonly CourseGrade[]): number =>
 export const sumFinal = (grades: readonly CourseGrade[]): number | null =>
   grades.length > 0 && grades.every(isFinal) ? sumPoints(grades) : null;
 
-/** Finds a notebook's possible points. If they differ, they are those of the most students for whom anything counts. */
-export function findPossible(grades: readonly CourseGrade[], notebook: string): number {
+/** Lists each student's possible points for a notebook. One for whom nothing counts is left out. */
+export function listPossible(grades: readonly CourseGrade[], notebook: string): number[] {
   const own = grades.filter((grade) => grade.notebook === notebook);
-  const sums = [...groupBy(own, ({ student }) => student).values()].map(sumPossible).filter((sum) => sum > 0);
+  return [...groupBy(own, ({ student }) => student).values()].map(sumPossible).filter((sum) => sum > 0);
+}
+
+/** Finds a notebook's possible points. If they differ, they are those of the most students. */
+export function findPossible(grades: readonly CourseGrade[], notebook: string): number {
+  const sums = listPossible(grades, notebook);
   const [most] = [...groupBy(sums, (sum) => sum)].sort(([a, x], [b, y]) => y.length - x.length || b - a);
   return most?.[0] ?? 0;
 }

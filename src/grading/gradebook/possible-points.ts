@@ -1,18 +1,20 @@
 /* Students may have different possible points for a notebook: from the record of a removed file, or from another edition. */
 import { groupBy } from '../../util/collections.js';
 import type { Warn } from '../settings/read-text.node.js';
-import type { Submission } from '../submissions/find-submissions.node.js';
 import type { Handout } from '../submissions/handouts.node.js';
-import { type CourseGrade, findPossible, sumPossible } from './gradebook.js';
+import { type CourseGrade, findPossible, listPossible, sumPossible } from './gradebook.js';
 
-/** Names the students whose possible points differ from the course's or from their classmates'. */
+/**
+ * Names the students whose possible points differ from the course's or from their classmates'.
+ *
+ * @param gone the paths of the recorded files that are no longer among the submissions
+ */
 export function warnOfOtherPossiblePoints(
   grades: readonly CourseGrade[],
   handouts: readonly Handout[],
-  files: readonly Submission[],
+  gone: ReadonlySet<string>,
   warn: Warn,
 ): void {
-  const gone = new Set(files.flatMap(({ path, recorded }) => (recorded ? path : [])));
   for (const { name, assignments } of handouts) {
     const all = grades.filter(({ notebook }) => notebook === name);
     const sheets = [...groupBy(all, ({ student }) => student).values()];
@@ -36,8 +38,5 @@ export function warnOfOtherPossiblePoints(
 const formatSheets = (sheets: readonly (readonly CourseGrade[])[]): string =>
   sheets.map((own) => `${own[0]?.student} (${sumPossible(own)})`).join('; ');
 
-/** Whether students have different possible points in these grades. One for whom nothing counts is left out. */
-export function differInPossiblePoints(grades: readonly CourseGrade[]): boolean {
-  const sums = [...groupBy(grades, ({ student }) => student).values()].map(sumPossible);
-  return new Set(sums.filter((sum) => sum > 0)).size > 1;
-}
+export const differInPossiblePoints = (grades: readonly CourseGrade[], notebook: string): boolean =>
+  new Set(listPossible(grades, notebook)).size > 1;
