@@ -25,8 +25,8 @@ registerHooks({
 });
 const { compare, run } = await import('quorumlab');
 const { replayRecords } = await import(locate('engines/compare/rows/replay-trial.js'));
-const { TrialRunner } = await import(locate('engines/compare/measure/trials.js'));
-const { drain } = await import(locate('util/drain-generator.js'));
+const { TrialRunner } = await import(locate('engines/trials/trials.js'));
+const { drain } = await import(locate('util/algorithms/drain-generator.js'));
 const { CALLS, LOSSES } = await import('./calls.ts');
 
 const { protocol, grid, loss = LOSSES } = CALLS[name]!;

@@ -89,7 +89,7 @@ export async function bundleLayers(dist) {
 function chooseBundle(file, module) {
   if (module === 'parallel.node.js') return 'parallel';
   // `workers` in a cell needs these, and should not wait for all that `parallel` loads.
-  if (/^engines\/batches\/serializer\/.*\.node\.js$/.test(module)) return 'serializer';
+  if (/^engines\/closures\/.*\.node\.js$/.test(module)) return 'serializer';
   // Every thread of `sampleInParallel` loads this, and needs neither the serializer nor the grader.
   if (module === 'parallel/batch-worker.node.js') return 'batch-worker';
   // They import sucrase, which the first run of a protocol would otherwise load with the rest of `syntax`.

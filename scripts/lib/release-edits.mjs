@@ -8,7 +8,7 @@ import { places } from './paths.mjs';
 /** @typedef {Record<string, Record<string, string | null>>} Edition the assignments' numbers, by notebook and id */
 
 export const FILES = {
-  version: 'src/util/version.ts',
+  version: 'src/util/package/version.ts',
   currentEdition: 'src/assignments/editions/current-edition.ts',
   releasedEditions: 'src/assignments/editions/released-editions.ts',
   checksums: 'src/grading/marking/handed-out.node.ts',

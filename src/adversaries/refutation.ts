@@ -4,8 +4,8 @@ import type { Move } from '../engines/state-space/moves.js';
 import { replay } from '../engines/state-space/replay.js';
 import type { AnyRole } from '../model/role.js';
 import type { System } from '../model/system.js';
-import { formatValue } from '../util/argument-checks.js';
-import { ArgumentError } from '../util/errors.js';
+import { formatValue } from '../util/arguments/argument-checks.js';
+import { ArgumentError } from '../util/arguments/errors.js';
 
 /** A protocol: one role for all nodes, or a function from a node number to its role. */
 export type Roles = AnyRole | ((node: number) => AnyRole);

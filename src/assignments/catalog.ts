@@ -1,5 +1,5 @@
-import { checkNumber } from '../util/argument-checks.js';
-import { ArgumentError } from '../util/errors.js';
+import { checkNumber } from '../util/arguments/argument-checks.js';
+import { ArgumentError } from '../util/arguments/errors.js';
 import { isAssignment, isWrittenAnswer } from './authoring/assignment.js';
 import type { AnyAssignment, WrittenAnswer } from './authoring/definition.js';
 import { drawCase, runChecksOnCase } from './authoring/individual-cases.js';

@@ -38,10 +38,10 @@ import { renderAnswers } from '../grading/marking/render-answers.node.js';
 import { differInLateness } from '../grading/marking/review.js';
 import { addByteOrderMark, OVERRIDE_COLUMNS } from '../grading/settings/override-rows.js';
 import { readText, type Warn } from '../grading/settings/read-text.node.js';
-import { removeFile, writeFileAtomically } from '../util/atomic-write.node.js';
-import { formatCount, formatList } from '../util/format-text.js';
-import { ignoreInGit } from '../util/ignore-in-git.node.js';
-import { isSameFile } from '../util/same-file.node.js';
+import { removeFile, writeFileAtomically } from '../util/files/atomic-write.node.js';
+import { ignoreInGit } from '../util/files/ignore-in-git.node.js';
+import { isSameFile } from '../util/files/same-file.node.js';
+import { formatCount, formatList } from '../util/text/format-text.js';
 
 /** The files of `quorumlab grade`, by their flags. */
 export interface ResultPaths {

@@ -3,7 +3,7 @@ import { resolve } from 'node:path';
 import { stderr } from 'node:process';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { type Command, Option } from 'commander';
-import { buildOnce } from '../engines/random-builder.js';
+import { buildOnce } from '../engines/builders/random-builder.js';
 import { experiments } from '../experiments/registry.js';
 import { formatFileLocation, locateLine } from '../loader/format-file-location.node.js';
 import {
@@ -17,7 +17,7 @@ import { buildSampled, type Protocol } from '../loader/protocol-from-export.js';
 import { resolveFile } from '../loader/resolve-file.node.js';
 import { serializeDelay } from '../model/network.js';
 import type { System } from '../model/system.js';
-import { ArgumentError } from '../util/errors.js';
+import { ArgumentError } from '../util/arguments/errors.js';
 import { toFlag } from './parameter-flags.js';
 
 /** The experiment or protocol file named on the command line. */

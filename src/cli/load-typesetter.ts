@@ -1,6 +1,6 @@
-import { AddressSpaceError, hasAddressSpace, MB } from '../util/address-space.js';
-import { ArgumentError } from '../util/errors.js';
-import { loadOptional } from '../util/optional-dependency.node.js';
+import { ArgumentError } from '../util/arguments/errors.js';
+import { loadOptional } from '../util/package/optional-dependency.node.js';
+import { AddressSpaceError, hasAddressSpace, MB } from '../util/resources/address-space.js';
 
 /** The address space that the typesetter and its libraries take. */
 const TYPESETTER_BYTES = 640 * MB;

@@ -4,7 +4,7 @@ import { fileURLToPath, pathToFileURL } from 'node:url';
 import { formatFileLocation } from '../loader/format-file-location.node.js';
 import type { AnyRole } from '../model/role.js';
 import type { System } from '../model/system.js';
-import { ProtocolError } from '../util/errors.js';
+import { ProtocolError } from '../util/arguments/errors.js';
 
 /**
  * Formats an error from a user's file with its location, as in `lease.ts:12: …`.

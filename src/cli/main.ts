@@ -1,6 +1,6 @@
 #!/usr/bin/env node
 import { stderr, stdout } from 'node:process';
-import { FEW_ARENAS, hasAddressLimit, SMALL_WASM_OPTION } from '../util/address-space.js';
+import { FEW_ARENAS, hasAddressLimit, SMALL_WASM_OPTION } from '../util/resources/address-space.js';
 import { enablePrivateCompileCache } from './compile-cache.js';
 
 // Under `ulimit -v`, start again with settings that reserve less. Node 20 and early releases of 22 cannot.
@@ -17,7 +17,7 @@ stdout.on('error', (error: NodeJS.ErrnoException) => {
 enablePrivateCompileCache();
 
 // No top-level await: if a user's file never finishes loading, Node would blame this one.
-Promise.all([import('./program.js'), import('../util/nondeterminism.js')])
+Promise.all([import('./program.js'), import('../util/side-effects/nondeterminism.js')])
   .then(([{ quorumlab }, { keepSourcesWrapped }]) => {
     keepSourcesWrapped();
     return quorumlab(process.argv.slice(2));

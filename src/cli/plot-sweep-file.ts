@@ -5,7 +5,7 @@ import type { Figure } from '../figures/core/figure.js';
 import { slugify } from '../figures/core/format-text.js';
 import { loadSweepFile } from '../sweep-files/load-sweep.node.js';
 import { listMeasures } from '../sweep-files/tabulate-sweep.js';
-import { ArgumentError } from '../util/errors.js';
+import { ArgumentError } from '../util/arguments/errors.js';
 
 /** A figure for each outcome and each measure of a saved sweep, against the parameter `xFlag`. */
 export function plotSweepFile(path: string, xFlag: string | undefined): Figure[] {

@@ -1,5 +1,5 @@
 import { stderr } from 'node:process';
-import { formatCount } from '../util/format-text.js';
+import { formatCount } from '../util/text/format-text.js';
 import { CommandError } from './command-error.js';
 import { getExitCode, listenForInterrupt } from './interrupt-signal.js';
 import { createProgressLine } from './progress-line.js';

@@ -6,7 +6,7 @@ import type { Readable } from 'node:stream';
 import { fileURLToPath } from 'node:url';
 import { formatFileLocation } from '../loader/format-file-location.node.js';
 import { isFileSource, resolveSource } from '../loader/load-protocol.node.js';
-import { ArgumentError } from '../util/errors.js';
+import { ArgumentError } from '../util/arguments/errors.js';
 import { FORWARDED_SIGNALS, getExitCode } from './interrupt-signal.js';
 
 const PROGRAM = fileURLToPath(new URL('./main.js', import.meta.url));

@@ -1,7 +1,7 @@
 /* The rule by which each built-in protocol decides. A diagram's caption gives it, so that its reader can see why a run ends as it does. */
 
+import { experimentCalls, originalRoles } from '../engines/built-ins/specification.js';
 import type { Run } from '../engines/simulate/run.js';
-import { experimentCalls, originalRoles } from '../engines/specification.js';
 import type { System } from '../model/system.js';
 import { snapshotRoles } from '../protocols/snapshots/chandy-lamport.js';
 import { generalsRoles } from './byzantine/oral-messages.js';

@@ -12,7 +12,7 @@ import {
 import { lock } from '../protocols/services/sequential-objects.js';
 import { oneServer } from '../protocols/services/single-server.js';
 import { replicated } from '../protocols/services/state-machine-replication.js';
-import { checkChoice, checkNumber, checkOptionNames } from '../util/argument-checks.js';
+import { checkChoice, checkNumber, checkOptionNames } from '../util/arguments/argument-checks.js';
 
 const STORE = 3;
 /** The times at which the two clients request the lock, and the time each needs it, in ms. */

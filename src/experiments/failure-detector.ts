@@ -7,7 +7,7 @@ import {
   heartbeatSender,
 } from '../protocols/failure-detector.js';
 import { exp } from '../stats/stdlib/special-functions.js';
-import { checkNumber } from '../util/argument-checks.js';
+import { checkNumber } from '../util/arguments/argument-checks.js';
 import { experiment, LOSS } from './define-experiment.js';
 import { FAILURE_DETECTOR } from './specifications.js';
 

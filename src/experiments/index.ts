@@ -4,7 +4,7 @@
  * @packageDocumentation
  */
 
-export type { Unproven } from '../engines/results/unproven-results.js';
+export type { Unproven } from '../engines/built-ins/unproven-results.js';
 export { recorded } from '../sweep-files/load-sweep.node.js';
 export { type FileRow, type ReadRowsOptions, readRows } from '../sweep-files/read-rows.node.js';
 export type { RecordedDetails, RecordedPoint, RecordedSweep } from '../sweep-files/recorded-types.js';

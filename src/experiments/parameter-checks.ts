@@ -1,6 +1,6 @@
 import { type Delay, longestDelay } from '../model/network.js';
-import { invalidArgument } from '../util/argument-checks.js';
-import { ArgumentError } from '../util/errors.js';
+import { invalidArgument } from '../util/arguments/argument-checks.js';
+import { ArgumentError } from '../util/arguments/errors.js';
 
 /** Rejects a `count` of crashed nodes, traitors or the like that exceeds the number of nodes. */
 export function checkNodeCount(what: string, count: number, nodes: number): void {

@@ -1,5 +1,5 @@
-import { formatValue } from '../util/argument-checks.js';
-import { ArgumentError } from '../util/errors.js';
+import { formatValue } from '../util/arguments/argument-checks.js';
+import { ArgumentError } from '../util/arguments/errors.js';
 import { bracha } from './byzantine/bracha-broadcast.js';
 import { majorityVote } from './byzantine/majority-vote.js';
 import { oralMessages } from './byzantine/oral-messages.js';

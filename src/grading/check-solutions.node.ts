@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import { NOT_STARTED } from '../assignments/shared/feedback.js';
 import type { Notebook } from '../jupyter/notebook.js';
 import { type FileCell, toFileCells } from '../jupyter/parse-ipynb.js';
-import { ArgumentError } from '../util/errors.js';
+import { ArgumentError } from '../util/arguments/errors.js';
 import { type CourseChecks, drawCases } from './find-assignments.js';
 import { BY_HAND_NOTICE, type CellGrade, flagAnswer, type Grade } from './grade.js';
 import { gradeNotebook, pickBestGrades } from './grade-notebook.node.js';

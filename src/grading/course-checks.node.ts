@@ -1,8 +1,8 @@
 import { existsSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
-import { checkRecord } from '../util/argument-checks.js';
-import { ArgumentError } from '../util/errors.js';
-import { formatThrown } from '../util/user-values.js';
+import { checkRecord } from '../util/arguments/argument-checks.js';
+import { ArgumentError } from '../util/arguments/errors.js';
+import { formatThrown } from '../util/arguments/user-values.js';
 import { type CourseChecks, findId, listAssignments } from './find-assignments.js';
 import { fingerprint, normalizeSource } from './marking/fingerprint.node.js';
 import { bundleAssignments, listAssignmentFiles, toProgram } from './release/bundle-assignments.node.js';

@@ -1,6 +1,11 @@
-import { checkBoolean, checkInteger, checkOptionNames, formatValue } from '../util/argument-checks.js';
-import { ArgumentError } from '../util/errors.js';
-import { expandPath } from '../util/user-path.js';
+import {
+  checkBoolean,
+  checkInteger,
+  checkOptionNames,
+  formatValue,
+} from '../util/arguments/argument-checks.js';
+import { ArgumentError } from '../util/arguments/errors.js';
+import { expandPath } from '../util/files/user-path.js';
 import type { GradingOptions } from './grade.js';
 import { formatChange, formatKept } from './gradebook/changed-grades.js';
 import { type CourseGrade, toCourseGrade } from './gradebook/gradebook.js';

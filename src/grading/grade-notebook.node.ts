@@ -2,7 +2,7 @@ import { isFigureId } from '../assignments/authoring/notebook-text.js';
 import { isUneditedNote } from '../jupyter/cell-fingerprint.js';
 import { type FileCell, toRecord } from '../jupyter/parse-ipynb.js';
 import { readSavedScores } from '../notebook/saved-scores.js';
-import { loadOptional } from '../util/optional-dependency.node.js';
+import { loadOptional } from '../util/package/optional-dependency.node.js';
 import {
   type CourseChecks,
   findAssignment,

@@ -1,5 +1,5 @@
 import type { PassedChecks, Verdict } from '../assignments/shared/feedback.js';
-import { groupBy } from '../util/collections.js';
+import { groupBy } from '../util/algorithms/collections.js';
 import type { CourseChecks } from './find-assignments.js';
 
 /** The grade of one answer. */

@@ -9,7 +9,7 @@ import {
   hasAddressLimit,
   MB,
   SMALL_WASM_OPTION,
-} from '../util/address-space.js';
+} from '../util/resources/address-space.js';
 import { findAssignments } from './find-assignments.js';
 import { type CellGrade, flagAnswer, type GradingJob } from './grade.js';
 

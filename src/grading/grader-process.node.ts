@@ -2,7 +2,7 @@
 import { syncBuiltinESMExports } from 'node:module';
 import threads from 'node:worker_threads';
 import { activity } from '../sandbox/quickjs-sandbox.node.js';
-import { limitThreadReservation } from '../util/address-space.js';
+import { limitThreadReservation } from '../util/resources/address-space.js';
 import type { GradingJob } from './grade.js';
 import type { Report } from './grader-pool.node.js';
 import { runNotebook } from './runner/run-notebook.node.js';

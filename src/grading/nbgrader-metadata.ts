@@ -1,6 +1,6 @@
 import { getLastingName } from '../assignments/editions/editions.js';
 import { type Cell, getSource, type Notebook } from '../jupyter/notebook.js';
-import { ArgumentError } from '../util/errors.js';
+import { ArgumentError } from '../util/arguments/errors.js';
 import { type CourseChecks, findAssignments } from './find-assignments.js';
 import { findChecked, findWritten } from './release/apply-points.js';
 

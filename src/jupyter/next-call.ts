@@ -1,5 +1,5 @@
 /* The last line of a summary names the next call. It helps the student at the keyboard, and is of no use to a marker. */
-import type { Fields } from '../util/argument-checks.js';
+import type { Fields } from '../util/arguments/argument-checks.js';
 import { joinLines } from './parse-ipynb.js';
 
 export const NEXT_CALL_CLASS = 'ql-next-call';

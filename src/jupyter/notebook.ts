@@ -1,5 +1,5 @@
 /** A notebook of format 4, as it is stored. Releases and updates edit this form; parse-ipynb.ts reads it. */
-import type { Fields } from '../util/argument-checks.js';
+import type { Fields } from '../util/arguments/argument-checks.js';
 
 /** Fields that are not listed here are preserved. */
 export interface Notebook {

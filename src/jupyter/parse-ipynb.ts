@@ -1,6 +1,6 @@
-import { type Fields, isRecord } from '../util/argument-checks.js';
-import { decodeUnicode } from '../util/decode-text.js';
-import { ArgumentError } from '../util/errors.js';
+import { type Fields, isRecord } from '../util/arguments/argument-checks.js';
+import { ArgumentError } from '../util/arguments/errors.js';
+import { decodeUnicode } from '../util/text/decode-text.js';
 import type { Cell, Notebook } from './notebook.js';
 
 /** A read-only view of a cell of an .ipynb file of format 3 or 4, which may be malformed. */

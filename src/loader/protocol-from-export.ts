@@ -1,7 +1,7 @@
-import { checkAppliedOnce } from '../engines/compare/setup/build-system.js';
-import { buildPoint } from '../engines/simulate/build-point.js';
+import { checkAppliedOnce } from '../engines/builders/build-system.js';
+import { specifications } from '../engines/built-ins/specification.js';
 import { createIgnoredError, refuseIgnoredFaults } from '../engines/simulate/ignored-faults.js';
-import { specifications } from '../engines/specification.js';
+import { buildPoint } from '../engines/sweep/build-point.js';
 import {
   checkParameterValues,
   checkSpec,
@@ -12,9 +12,9 @@ import {
 } from '../experiments/define-experiment.js';
 import { type Delay, parseDelay } from '../model/network.js';
 import { isSystem, type Parameters, type System } from '../model/system.js';
-import { checkProbability, formatValue, isRecord } from '../util/argument-checks.js';
-import { ArgumentError } from '../util/errors.js';
-import { isThenable } from '../util/user-values.js';
+import { checkProbability, formatValue, isRecord } from '../util/arguments/argument-checks.js';
+import { ArgumentError } from '../util/arguments/errors.js';
+import { isThenable } from '../util/arguments/user-values.js';
 import { inferParameters, type ParameterDefaults, takesPositionalParameters } from './infer-parameters.js';
 
 /** A parameter that was inferred from a function, for which only a default is known. */

@@ -1,4 +1,4 @@
-import { serializeClosure } from '../engines/batches/serializer/closure-serializer.node.js';
+import { serializeClosure } from '../engines/closures/closure-serializer.node.js';
 import { stripTypes } from '../syntax/strip-types.node.js';
 import { importFile } from './import-file.node.js';
 import { isFileSource, type Source } from './load-protocol.node.js';

@@ -1,5 +1,5 @@
-import { formatValue } from '../util/argument-checks.js';
-import { ArgumentError } from '../util/errors.js';
+import { formatValue } from '../util/arguments/argument-checks.js';
+import { ArgumentError } from '../util/arguments/errors.js';
 import type { Delay } from './network.js';
 import { runningHandler } from './step/step-limits.js';
 import type { Value } from './values/value.js';

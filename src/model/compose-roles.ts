@@ -1,6 +1,6 @@
-import { checkOptionNames } from '../util/argument-checks.js';
-import { ArgumentError } from '../util/errors.js';
-import { markAsCache } from '../util/memoize.js';
+import { markAsCache } from '../util/algorithms/memoize.js';
+import { checkOptionNames } from '../util/arguments/argument-checks.js';
+import { ArgumentError } from '../util/arguments/errors.js';
 import type { Action } from './actions.js';
 import { mergeBundles } from './message-count.js';
 import { mergeNeeds } from './network-requirements.js';

@@ -1,6 +1,6 @@
 /* Makes an error about a crash, a partition or a traitor show how to write one, because their shapes are hard to guess. */
-import { checkOptionNames, isRecord } from '../util/argument-checks.js';
-import { ArgumentError } from '../util/errors.js';
+import { checkOptionNames, isRecord } from '../util/arguments/argument-checks.js';
+import { ArgumentError } from '../util/arguments/errors.js';
 
 /** `names` matches the option, and what users call it. */
 const FAULTS = {

@@ -5,8 +5,8 @@ import {
   checkOptionNames,
   checkProbability,
   checkRecord,
-} from '../util/argument-checks.js';
-import { ArgumentError } from '../util/errors.js';
+} from '../util/arguments/argument-checks.js';
+import { ArgumentError } from '../util/arguments/errors.js';
 import { checkNamesWithExamples, checkWithExamples } from './fault-examples.js';
 import { type AnyRole, checkRole } from './role.js';
 

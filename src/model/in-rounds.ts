@@ -1,4 +1,4 @@
-/* Synchronous rounds on top of `machine`. `engines/attacks/rounds/` tries every fault against such a role. */
+/* Synchronous rounds on top of `machine`. `engines/rounds/` tries every fault against such a role. */
 
 import {
   checkArray,
@@ -8,10 +8,10 @@ import {
   checkOptionNames,
   checkString,
   type Fields,
-} from '../util/argument-checks.js';
-import { ArgumentError } from '../util/errors.js';
-import { formatPrinted } from '../util/format-printed.js';
-import type { NotInferred } from '../util/not-inferred.js';
+} from '../util/arguments/argument-checks.js';
+import { ArgumentError } from '../util/arguments/errors.js';
+import type { NotInferred } from '../util/arguments/not-inferred.js';
+import { formatPrinted } from '../util/text/format-printed.js';
 import { type Context, checkKeepsState, findMachineOrigin, machine } from './machine/machine.js';
 import { ONE_ROUND } from './network.js';
 import { checkWithExample, ROUNDS_EXAMPLE } from './protocol-examples.js';

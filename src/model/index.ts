@@ -4,8 +4,8 @@
  * @packageDocumentation
  */
 
-export { ArgumentError, ProtocolError } from '../util/errors.js';
-export { runUnwatched } from '../util/nondeterminism.js';
+export { ArgumentError, ProtocolError } from '../util/arguments/errors.js';
+export { runUnwatched } from '../util/side-effects/nondeterminism.js';
 export {
   type Action,
   broadcast,

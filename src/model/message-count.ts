@@ -1,4 +1,4 @@
-import type { Fields } from '../util/argument-checks.js';
+import type { Fields } from '../util/arguments/argument-checks.js';
 import type { Value } from './values/value.js';
 
 interface RoleWithBundles {

@@ -1,5 +1,5 @@
-import { checkOptionNames, checkString } from '../util/argument-checks.js';
-import { ArgumentError } from '../util/errors.js';
+import { checkOptionNames, checkString } from '../util/arguments/argument-checks.js';
+import { ArgumentError } from '../util/arguments/errors.js';
 import type { Network } from './network.js';
 
 /**

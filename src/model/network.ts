@@ -8,8 +8,8 @@ import {
   checkRecord,
   formatValue,
   invalidArgument,
-} from '../util/argument-checks.js';
-import { ArgumentError } from '../util/errors.js';
+} from '../util/arguments/argument-checks.js';
+import { ArgumentError } from '../util/arguments/errors.js';
 import { checkNamesWithExamples, checkWithExamples } from './fault-examples.js';
 import { roundTime } from './time.js';
 

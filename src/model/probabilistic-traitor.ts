@@ -1,4 +1,4 @@
-import { checkProbability } from '../util/argument-checks.js';
+import { checkProbability } from '../util/arguments/argument-checks.js';
 import { flip } from './actions.js';
 import { mergeBundles } from './message-count.js';
 import { mergeNeeds } from './network-requirements.js';

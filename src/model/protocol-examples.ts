@@ -1,6 +1,6 @@
 /* Complete small programs, which follow the error for a malformed protocol or property. */
 
-import { ArgumentError } from '../util/errors.js';
+import { ArgumentError } from '../util/arguments/errors.js';
 
 export const MACHINE_EXAMPLE = `const role = machine({
   state: () => ({ votes: 0 }),

@@ -1,12 +1,12 @@
+import { markAsCache } from '../util/algorithms/memoize.js';
 import {
   checkBoolean,
   checkOptionNames,
   checkRecord,
   checkString,
   invalidArgument,
-} from '../util/argument-checks.js';
-import { ArgumentError } from '../util/errors.js';
-import { markAsCache } from '../util/memoize.js';
+} from '../util/arguments/argument-checks.js';
+import { ArgumentError } from '../util/arguments/errors.js';
 import type { Action } from './actions.js';
 import { mergeBundles } from './message-count.js';
 import { checkNeeds, type Needs } from './network-requirements.js';

@@ -1,4 +1,4 @@
-import { checkFunction, invalidArgument } from '../util/argument-checks.js';
+import { checkFunction, invalidArgument } from '../util/arguments/argument-checks.js';
 import type { Value } from './values/value.js';
 
 /**

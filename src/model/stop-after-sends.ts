@@ -1,6 +1,6 @@
-import { checkInteger, checkOptionNames } from '../util/argument-checks.js';
-import { ArgumentError } from '../util/errors.js';
-import { markAsCache } from '../util/memoize.js';
+import { markAsCache } from '../util/algorithms/memoize.js';
+import { checkInteger, checkOptionNames } from '../util/arguments/argument-checks.js';
+import { ArgumentError } from '../util/arguments/errors.js';
 import { type Action, listOtherNodes, send, toss } from './actions.js';
 import { mergeNeeds } from './network-requirements.js';
 import {

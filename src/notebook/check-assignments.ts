@@ -6,8 +6,8 @@ import { type CourseChecks, findBuiltIn, runProgram } from '../assignments/catal
 import { upgradeId } from '../assignments/editions/editions.js';
 import type { survives } from '../assignments/shared/impossibility-challenges.js';
 import { getKernel } from '../jupyter/kernel-bridge.js';
-import { checkOptionNames, checkRecord, invalidArgument } from '../util/argument-checks.js';
-import { ArgumentError } from '../util/errors.js';
+import { checkOptionNames, checkRecord, invalidArgument } from '../util/arguments/argument-checks.js';
+import { ArgumentError } from '../util/arguments/errors.js';
 import { type DisplayableFeedback, toDisplayable } from './display-feedback.js';
 
 type BuiltIn = typeof BUILT_IN & {

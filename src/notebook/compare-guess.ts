@@ -2,9 +2,14 @@ import { warnOfPercentages } from '../figures/charts/check-units.js';
 import { escapeMarkup } from '../figures/core/format-text.js';
 import { type Displayable, html, metadataSymbol } from '../jupyter/display.js';
 import { disableMath } from '../jupyter/html-bundle.js';
-import { checkNumber, checkOptionNames, checkString, formatValue } from '../util/argument-checks.js';
-import { ArgumentError } from '../util/errors.js';
-import { formatPercent } from '../util/format-text.js';
+import {
+  checkNumber,
+  checkOptionNames,
+  checkString,
+  formatValue,
+} from '../util/arguments/argument-checks.js';
+import { ArgumentError } from '../util/arguments/errors.js';
+import { formatPercent } from '../util/text/format-text.js';
 
 /** Options of {@link guessed}. */
 export interface GuessedOptions {

@@ -2,7 +2,7 @@ import { type ExploreOptions, explore } from '../engines/explore/explore.js';
 import type { Run } from '../engines/simulate/run.js';
 import type { Property } from '../engines/state-space/properties.js';
 import type { System } from '../model/system.js';
-import { ArgumentError } from '../util/errors.js';
+import { ArgumentError } from '../util/arguments/errors.js';
 
 /**
  * Returns the shortest run that violates `property`. Use it when `explore` is known to find one.

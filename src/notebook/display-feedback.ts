@@ -10,8 +10,8 @@ import { spaceTime } from '../figures/diagrams/space-time/space-time.js';
 import { verdictMatrix } from '../figures/diagrams/verdict-matrix.js';
 import { type Displayable, displaySymbol, type MimeBundle } from '../jupyter/display.js';
 import { createHtmlBundle, enableMath } from '../jupyter/html-bundle.js';
-import { ArgumentError } from '../util/errors.js';
-import { formatThrown } from '../util/user-values.js';
+import { ArgumentError } from '../util/arguments/errors.js';
+import { formatThrown } from '../util/arguments/user-values.js';
 import { type Play, reviewCounterexample } from '../widgets/game/play.js';
 import {
   drawFailedRun,

@@ -7,8 +7,8 @@ import type { Figure } from '../figures/core/figure.js';
 import { escapeMarkup } from '../figures/core/format-text.js';
 import { isTabular, roundTable } from '../figures/diagrams/round-table/round-table.js';
 import { type SpaceTimeOptions, spaceTime } from '../figures/diagrams/space-time/space-time.js';
-import { ArgumentError } from '../util/errors.js';
-import { toSvgUrl } from '../util/svg-url.js';
+import { ArgumentError } from '../util/arguments/errors.js';
+import { toSvgUrl } from '../util/text/svg-url.js';
 
 export interface Rendered {
   readonly html: string;

@@ -6,8 +6,8 @@ import { mergeLateStarts } from '../figures/narration/late-starts.js';
 import { describeEvent, groupCopies } from '../figures/narration/narrate-run.js';
 import { type Displayable, displaySymbol, type MimeBundle } from '../jupyter/display.js';
 import { createHtmlBundle } from '../jupyter/html-bundle.js';
-import { checkInteger, checkOptionNames } from '../util/argument-checks.js';
-import { groupBy } from '../util/collections.js';
+import { groupBy } from '../util/algorithms/collections.js';
+import { checkInteger, checkOptionNames } from '../util/arguments/argument-checks.js';
 
 /** Options of {@link eventList}. */
 export interface EventListOptions {

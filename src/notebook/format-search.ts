@@ -1,5 +1,5 @@
 /* The text that a cell shows for the result of `explore` or `fuzz`. */
-import { findRecordedChange } from '../engines/changed-copies.js';
+import { findRecordedChange } from '../engines/built-ins/changed-copies.js';
 import type { Exploration, ExploreOptions, Verdict } from '../engines/explore/explore.js';
 import type { ReduceOptions } from '../engines/explore/reduction/plan-reductions.js';
 import type { Fuzzing } from '../engines/fuzz/fuzz.js';

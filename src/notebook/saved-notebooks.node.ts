@@ -1,4 +1,4 @@
-import { ArgumentError } from '../util/errors.js';
+import { ArgumentError } from '../util/arguments/errors.js';
 
 /** A notebook as it was last saved. */
 export interface SavedNotebook {

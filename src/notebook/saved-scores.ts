@@ -1,7 +1,7 @@
 import { listNames, type Numbered, upgradeId } from '../assignments/editions/editions.js';
 import { listCheckedIds } from '../assignments/editions/read-assignments.js';
 import { type FileCell, toRecord } from '../jupyter/parse-ipynb.js';
-import { type Fields, isRecord } from '../util/argument-checks.js';
+import { type Fields, isRecord } from '../util/arguments/argument-checks.js';
 import { VERDICT_TYPE } from './display-feedback.js';
 
 /** The result of a check, as a cell's saved output shows it. */

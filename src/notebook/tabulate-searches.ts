@@ -1,7 +1,7 @@
 import type { Exploration, Verdict } from '../engines/explore/explore.js';
 import type { Fuzzing } from '../engines/fuzz/fuzz.js';
-import { formatValue, isRecord } from '../util/argument-checks.js';
-import { ArgumentError } from '../util/errors.js';
+import { formatValue, isRecord } from '../util/arguments/argument-checks.js';
+import { ArgumentError } from '../util/arguments/errors.js';
 
 /** Results of `explore` or `fuzz`, each under the label of its row. */
 export type LabelledSearches = { readonly [label: string]: Exploration | Fuzzing };

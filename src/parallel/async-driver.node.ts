@@ -19,9 +19,9 @@ import {
   type SampleOptions,
 } from '../engines/simulate/sample.js';
 import { isFileSource, type Source } from '../loader/load-protocol.node.js';
-import { limitThreadReservation } from '../util/address-space.js';
-import { runMuted } from '../util/mute-console.js';
-import { chooseWorkerCount, countStartableThreads } from '../util/worker-count.js';
+import { limitThreadReservation } from '../util/resources/address-space.js';
+import { chooseWorkerCount, countStartableThreads } from '../util/resources/worker-count.js';
+import { runMuted } from '../util/side-effects/mute-console.js';
 import type { BatchReply, BatchRequest, ParameterValues } from './batch-worker.node.js';
 import type { Checkpoint } from './checkpoint.node.js';
 import { deserializeError } from './serialize-error.js';

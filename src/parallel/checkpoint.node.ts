@@ -4,9 +4,9 @@ import { setImmediate } from 'node:timers/promises';
 import type { BatchResult, TrialRange } from '../engines/batches/batch-planner.js';
 import { areCountsEqual, formatRange } from '../engines/batches/worker-policy.js';
 import type { Counts } from '../engines/simulate/count-outcomes.js';
-import { formatValue } from '../util/argument-checks.js';
-import { ArgumentError } from '../util/errors.js';
-import { runMuted } from '../util/mute-console.js';
+import { formatValue } from '../util/arguments/argument-checks.js';
+import { ArgumentError } from '../util/arguments/errors.js';
+import { runMuted } from '../util/side-effects/mute-console.js';
 
 /** The inputs that identify a job. Counts from a job with another fingerprint are never mixed in. */
 export type Fingerprint = { readonly [name: string]: unknown };

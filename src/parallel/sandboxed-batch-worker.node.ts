@@ -4,7 +4,7 @@ import { type System, system } from '../model/system.js';
 import { LIMITS } from '../sandbox/limits.js';
 import { Sandbox } from '../sandbox/quickjs-sandbox.node.js';
 import { toCommonJs } from '../syntax/strip-types.node.js';
-import { ArgumentError } from '../util/errors.js';
+import { ArgumentError } from '../util/arguments/errors.js';
 import { type BatchReply, type BatchRequest, simulateBatch } from './batch-worker.node.js';
 import { serializeError } from './serialize-error.js';
 

@@ -1,5 +1,5 @@
-import { ArgumentError, ProtocolError } from '../util/errors.js';
-import { formatThrown } from '../util/user-values.js';
+import { ArgumentError, ProtocolError } from '../util/arguments/errors.js';
+import { formatThrown } from '../util/arguments/user-values.js';
 
 /** An error as plain data. Posting the error itself to another thread would lose its class and name. */
 export interface SerializedError {

@@ -1,4 +1,4 @@
-import { admitSystem } from '../engines/admit-system.js';
+import { admitSystem } from '../engines/state-space/admit-system.js';
 import {
   applyFaults,
   type ExploreFaults,
@@ -8,6 +8,7 @@ import {
 import { checkProperties, evaluatePredicate, type Property } from '../engines/state-space/properties.js';
 import { resolveNodeNames } from '../figures/core/check-arguments.js';
 import type { End, System } from '../model/system.js';
+import { distinct } from '../util/algorithms/collections.js';
 import {
   checkArray,
   checkBoolean,
@@ -15,9 +16,8 @@ import {
   checkOptionNames,
   checkRecord,
   checkString,
-} from '../util/argument-checks.js';
-import { distinct } from '../util/collections.js';
-import { ArgumentError } from '../util/errors.js';
+} from '../util/arguments/argument-checks.js';
+import { ArgumentError } from '../util/arguments/errors.js';
 import { isUnknown } from './record-handler-results.js';
 
 /** The rules and presentation of a game. */

@@ -11,7 +11,7 @@ import {
   type PendingEntry,
   StateSpace,
 } from '../engines/state-space/successors.js';
-import { drain } from '../util/drain-generator.js';
+import { drain } from '../util/algorithms/drain-generator.js';
 import { findEndingProperty, type Game } from './game.js';
 
 /** A hint: whether a game can still be won, and how. */

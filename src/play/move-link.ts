@@ -1,7 +1,7 @@
 import type { Move } from '../engines/state-space/moves.js';
 import { possibleMoves } from '../engines/state-space/possible-moves.js';
 import { deepEqual } from '../model/values/value.js';
-import { ArgumentError } from '../util/errors.js';
+import { ArgumentError } from '../util/arguments/errors.js';
 import type { Game } from './game.js';
 
 /** Encodes `moves` as a short string: the index of each move among the moves that were possible. */

@@ -8,7 +8,7 @@ import { describeMessage, formatCompact, listFieldsRoundFirst } from '../figures
 import type { NodeEvent } from '../model/event.js';
 import { type Local, localStep } from '../model/step/local-step.js';
 import { canonicalJson, deepEqual, type Value } from '../model/values/value.js';
-import { groupBy } from '../util/collections.js';
+import { groupBy } from '../util/algorithms/collections.js';
 import type { Game } from './game.js';
 import { captionMessage, captionTimer, narrateGame } from './wording.js';
 

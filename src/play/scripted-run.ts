@@ -1,6 +1,6 @@
-import { admitSystem } from '../engines/admit-system.js';
-import { scriptNames } from '../engines/simulate/result-provenance.js';
+import { scriptNames } from '../engines/results/result-provenance.js';
 import type { Run } from '../engines/simulate/run.js';
+import { admitSystem } from '../engines/state-space/admit-system.js';
 import {
   applyFaults,
   type ExploreFaults,
@@ -14,10 +14,10 @@ import { resolveNodeNames } from '../figures/core/check-arguments.js';
 import { listLabels } from '../figures/narration/message-labels.js';
 import type { System } from '../model/system.js';
 import type { Value } from '../model/values/value.js';
-import { checkArray, checkOptionNames, checkString } from '../util/argument-checks.js';
-import { ArgumentError } from '../util/errors.js';
-import { formatList } from '../util/format-text.js';
-import { runMuted } from '../util/mute-console.js';
+import { checkArray, checkOptionNames, checkString } from '../util/arguments/argument-checks.js';
+import { ArgumentError } from '../util/arguments/errors.js';
+import { runMuted } from '../util/side-effects/mute-console.js';
+import { formatList } from '../util/text/format-text.js';
 
 /** Options of {@link scriptedRun}. */
 export interface ScriptedRunOptions {

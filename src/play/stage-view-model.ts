@@ -15,7 +15,7 @@ import { readRoundState } from '../figures/narration/round-states.js';
 import type { Local } from '../model/step/local-step.js';
 import type { End } from '../model/system.js';
 import { deepEqual, type Value } from '../model/values/value.js';
-import { groupBy } from '../util/collections.js';
+import { groupBy } from '../util/algorithms/collections.js';
 import { findEndingProperty, type Game } from './game.js';
 import { type Choice, listChoices } from './next-choices.js';
 import { listSafeguards, type Safeguard } from './safeguards.js';

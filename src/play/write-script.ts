@@ -5,8 +5,8 @@ import { Replay } from '../engines/state-space/replay.js';
 import { listLabels } from '../figures/narration/message-labels.js';
 import type { System } from '../model/system.js';
 import { deepEqual, type Value } from '../model/values/value.js';
-import { ArgumentError } from '../util/errors.js';
-import { runMuted } from '../util/mute-console.js';
+import { ArgumentError } from '../util/arguments/errors.js';
+import { runMuted } from '../util/side-effects/mute-console.js';
 
 /** A line that delivers or loses messages. */
 interface Transfer {

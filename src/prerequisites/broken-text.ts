@@ -1,7 +1,7 @@
 /** Reads what it can from the rest of a cell after a syntax error. */
 import type { Piece } from '../syntax/split-cell.js';
 import { assumeEffects } from '../syntax/statement-effects.js';
-import { MUTATING_METHODS } from '../util/mutating-methods.js';
+import { MUTATING_METHODS } from '../util/side-effects/mutating-methods.js';
 
 /** A line's indentation, and the start of the declaration on it. */
 const DECLARATION =

@@ -2,7 +2,7 @@
 import type { StampedCell } from '../jupyter/kernel-contract.js';
 import type { Cell, Notebook } from '../jupyter/notebook.js';
 import { joinLines, toRecord } from '../jupyter/parse-ipynb.js';
-import type { Fields } from '../util/argument-checks.js';
+import type { Fields } from '../util/arguments/argument-checks.js';
 import { createPlanner, listStamps } from './planner.js';
 
 /** Lists the one-based numbers of the cells whose outputs are out of date. */

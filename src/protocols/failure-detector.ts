@@ -1,6 +1,6 @@
 import { broadcast, cancelTimer, setTimer } from '../model/actions.js';
 import { type Role, role } from '../model/role.js';
-import { checkInteger, checkNumber, checkOptionNames } from '../util/argument-checks.js';
+import { checkInteger, checkNumber, checkOptionNames } from '../util/arguments/argument-checks.js';
 
 /** A heartbeat. `number` counts from 1. */
 export interface HeartbeatMessage {

@@ -1,6 +1,11 @@
 import { type Action, cancelTimer, send, setTimer, toss } from '../model/actions.js';
 import { type Role, role, type Self, type Step } from '../model/role.js';
-import { checkChoice, checkInteger, checkNumber, checkOptionNames } from '../util/argument-checks.js';
+import {
+  checkChoice,
+  checkInteger,
+  checkNumber,
+  checkOptionNames,
+} from '../util/arguments/argument-checks.js';
 
 /*
  * Gossip: a rumour spreads like an epidemic, from each node to randomly chosen peers (A. Demers et al., "Epidemic

@@ -1,6 +1,11 @@
 import { type Action, setTimer } from '../model/actions.js';
 import type { Self } from '../model/role.js';
-import { checkArray, checkInteger, checkNumber, checkOptionNames } from '../util/argument-checks.js';
+import {
+  checkArray,
+  checkInteger,
+  checkNumber,
+  checkOptionNames,
+} from '../util/arguments/argument-checks.js';
 
 /** A node that starts something spontaneously, `at` ms after its own start. */
 export interface Initiator {

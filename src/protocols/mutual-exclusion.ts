@@ -1,6 +1,6 @@
 import { type Action, broadcast, send, setTimer } from '../model/actions.js';
 import { normalizeStep, type Role, role, type Self, type Step } from '../model/role.js';
-import { checkNumber, checkOptionNames } from '../util/argument-checks.js';
+import { checkNumber, checkOptionNames } from '../util/arguments/argument-checks.js';
 import { checkInitiators, createInitiatorTimers, type Initiator } from './initiator-timers.js';
 
 /*

@@ -1,4 +1,5 @@
 import alea from 'seedrandom/lib/alea.js';
+import { listNodes } from '../util/algorithms/collections.js';
 import {
   checkArray,
   checkChoice,
@@ -7,9 +8,8 @@ import {
   checkProbability,
   formatValue,
   invalidArgument,
-} from '../util/argument-checks.js';
-import { listNodes } from '../util/collections.js';
-import { ArgumentError } from '../util/errors.js';
+} from '../util/arguments/argument-checks.js';
+import { ArgumentError } from '../util/arguments/errors.js';
 
 /*
  * The network connects every pair of nodes. A topology selects the channels that a protocol uses.

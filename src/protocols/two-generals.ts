@@ -11,7 +11,7 @@
  */
 import { type Action, cancelTimer, decide, send, setTimer } from '../model/actions.js';
 import { type Role, role, type Self, type Step } from '../model/role.js';
-import { checkInteger, checkNumber } from '../util/argument-checks.js';
+import { checkInteger, checkNumber } from '../util/arguments/argument-checks.js';
 
 /** A message between the generals. The first proposes a time, and each later one acknowledges the previous one. */
 export type Letter =

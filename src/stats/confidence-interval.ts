@@ -1,4 +1,9 @@
-import { checkInteger, invalidArgument, isRecord, suggestFraction } from '../util/argument-checks.js';
+import {
+  checkInteger,
+  invalidArgument,
+  isRecord,
+  suggestFraction,
+} from '../util/arguments/argument-checks.js';
 import { erfinv } from './stdlib/special-functions.js';
 
 /** The observed rate of an outcome, with a confidence interval from `low` to `high` for its true probability. */

@@ -1,6 +1,6 @@
-import { formatValue, isRecord } from '../util/argument-checks.js';
-import { ArgumentError } from '../util/errors.js';
-import { formatThrown } from '../util/user-values.js';
+import { formatValue, isRecord } from '../util/arguments/argument-checks.js';
+import { ArgumentError } from '../util/arguments/errors.js';
+import { formatThrown } from '../util/arguments/user-values.js';
 import { checkConfidence, normalQuantile } from './confidence-interval.js';
 
 /** The number of occurrences of each value. Histograms of separate batches can be added. */

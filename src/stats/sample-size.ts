@@ -1,4 +1,4 @@
-import { invalidArgument, suggestFraction } from '../util/argument-checks.js';
+import { invalidArgument, suggestFraction } from '../util/arguments/argument-checks.js';
 import { type Estimate, normalQuantile } from './confidence-interval.js';
 
 /** The target precision of a sample. */

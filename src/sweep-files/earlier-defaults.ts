@@ -1,7 +1,7 @@
 /* Before 2.0.0, `saveSweep` stored only the grid, and the experiments had other defaults. This restores those to a file's points. */
 import { experiments } from '../experiments/registry.js';
 import type { Parameters } from '../model/system.js';
-import { ArgumentError } from '../util/errors.js';
+import { ArgumentError } from '../util/arguments/errors.js';
 import type { RecordedPoint } from './recorded-types.js';
 import { formatParameter, type Provenance } from './tabulate-sweep.js';
 

@@ -1,8 +1,8 @@
-import { findUnproven, printNotice } from '../engines/results/unproven-results.js';
-import { formatValue } from '../util/argument-checks.js';
-import { decodeFile } from '../util/decode-text.js';
-import { ArgumentError } from '../util/errors.js';
-import { expandPath } from '../util/user-path.js';
+import { findUnproven, printNotice } from '../engines/built-ins/unproven-results.js';
+import { formatValue } from '../util/arguments/argument-checks.js';
+import { ArgumentError } from '../util/arguments/errors.js';
+import { expandPath } from '../util/files/user-path.js';
+import { decodeFile } from '../util/text/decode-text.js';
 import { assembleSweep } from './reader/assemble-sweep.js';
 import { parseCsvTable } from './reader/parse-csv.js';
 import { parseJsonTable } from './reader/parse-json.js';

@@ -4,10 +4,10 @@ import {
   checkString,
   formatValue,
   invalidArgument,
-} from '../util/argument-checks.js';
-import { decodeFile } from '../util/decode-text.js';
-import { ArgumentError } from '../util/errors.js';
-import { expandPath } from '../util/user-path.js';
+} from '../util/arguments/argument-checks.js';
+import { ArgumentError } from '../util/arguments/errors.js';
+import { expandPath } from '../util/files/user-path.js';
+import { decodeFile } from '../util/text/decode-text.js';
 import { checkTotals } from './reader/check-totals.js';
 import { findTable } from './reader/find-table.js';
 import { parseColumns } from './reader/parse-columns.js';

@@ -1,5 +1,10 @@
 import { existsSync } from 'node:fs';
-import { ensureWritable, moveFile, removeFile, writeFileAtomically } from '../util/atomic-write.node.js';
+import {
+  ensureWritable,
+  moveFile,
+  removeFile,
+  writeFileAtomically,
+} from '../util/files/atomic-write.node.js';
 
 /**
  * Writes a file atomically, and removes the metadata of the sweep that it replaces. Even after an interruption, the new

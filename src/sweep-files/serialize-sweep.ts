@@ -1,7 +1,7 @@
-import { declaredParameters } from '../engines/simulate/result-provenance.js';
-import type { Grid } from '../engines/simulate/sweep.js';
-import { formatValue } from '../util/argument-checks.js';
-import { ArgumentError } from '../util/errors.js';
+import { declaredParameters } from '../engines/results/result-provenance.js';
+import type { Grid } from '../engines/sweep/sweep.js';
+import { formatValue } from '../util/arguments/argument-checks.js';
+import { ArgumentError } from '../util/arguments/errors.js';
 import {
   csvMetadata,
   type ExperimentDescription,

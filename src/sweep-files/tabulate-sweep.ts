@@ -1,7 +1,7 @@
-import type { UnprovenPoint } from '../engines/results/unproven-results.js';
-import type { Seed } from '../engines/simulate/random-streams.js';
+import type { UnprovenPoint } from '../engines/built-ins/unproven-results.js';
 import type { Sample } from '../engines/simulate/sample.js';
-import type { Grid, Sweep } from '../engines/simulate/sweep.js';
+import type { Seed } from '../engines/state-space/random-streams.js';
+import type { Grid, Sweep } from '../engines/sweep/sweep.js';
 import type { ParameterSpec } from '../experiments/define-experiment.js';
 import { type Delay, serializeDelay } from '../model/network.js';
 import type { Parameters } from '../model/system.js';

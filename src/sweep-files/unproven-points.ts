@@ -1,10 +1,10 @@
 /** Restores which points of a saved sweep are outside their protocol's proven range. */
 
-import { findUnproven, type UnprovenPoint } from '../engines/results/unproven-results.js';
+import { findUnproven, type UnprovenPoint } from '../engines/built-ins/unproven-results.js';
 import { isOptional } from '../experiments/define-experiment.js';
 import { experiments } from '../experiments/registry.js';
 import type { Parameters } from '../model/system.js';
-import { ArgumentError } from '../util/errors.js';
+import { ArgumentError } from '../util/arguments/errors.js';
 import { formatParameter, type PointData, type Provenance, type SweepData } from './tabulate-sweep.js';
 
 /** Identifies a point in the provenance. A spreadsheet may reorder the rows. */

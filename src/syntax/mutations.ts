@@ -1,5 +1,5 @@
 /** What a syntax node writes: for the grader's dependencies, the closure serializer and the warnings of `explore`. */
-import { MUTATING_FUNCTIONS, MUTATING_METHODS } from '../util/mutating-methods.js';
+import { MUTATING_FUNCTIONS, MUTATING_METHODS } from '../util/side-effects/mutating-methods.js';
 import type { Parents, SyntaxNode } from './syntax-node.js';
 
 /** A call such as `votes.push(1)`. */

@@ -1,4 +1,4 @@
-import { memoize } from '../util/memoize.js';
+import { memoize } from '../util/algorithms/memoize.js';
 import { findDeclaredVariables, findFreeVariables, type SyntaxNode } from './free-variables.js';
 import { findErasedNames, type ParsedSource, splitCell } from './split-cell.js';
 

@@ -6,8 +6,8 @@ import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import type { Notebook } from '../jupyter/notebook.js';
 import { tryParseNotebook } from '../jupyter/parse-ipynb.js';
-import { decodeLeniently } from '../util/decode-text.js';
-import { quoteForShell } from '../util/shell-quote.node.js';
+import { decodeLeniently } from '../util/text/decode-text.js';
+import { quoteForShell } from '../util/text/shell-quote.node.js';
 import type { EditSource } from './plan-update.js';
 import { readIfPresent } from './update-copy.node.js';
 

@@ -2,10 +2,15 @@
 import { existsSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import type { Notebook } from '../jupyter/notebook.js';
-import { ensureWritable, moveFile, removeFile, writeFileAtomically } from '../util/atomic-write.node.js';
-import { ArgumentError } from '../util/errors.js';
-import { listFiles } from '../util/release-files.node.js';
-import { isSameFile } from '../util/same-file.node.js';
+import { ArgumentError } from '../util/arguments/errors.js';
+import {
+  ensureWritable,
+  moveFile,
+  removeFile,
+  writeFileAtomically,
+} from '../util/files/atomic-write.node.js';
+import { listFiles } from '../util/files/release-files.node.js';
+import { isSameFile } from '../util/files/same-file.node.js';
 import {
   compareIdentities,
   findRelease,

@@ -4,7 +4,7 @@ import { isFigureId, parseWrittenAnswer } from '../assignments/authoring/noteboo
 import { assignIds, fingerprintCell, isUneditedDefinitionsCell } from '../jupyter/cell-fingerprint.js';
 import { type Cell, getSource, type IdentifiedCell, isPlayed } from '../jupyter/notebook.js';
 import { joinLines, toRecord } from '../jupyter/parse-ipynb.js';
-import type { Fields } from '../util/argument-checks.js';
+import type { Fields } from '../util/arguments/argument-checks.js';
 import { fitAnswer } from './fit-answer.js';
 import {
   findReplacedQuestion,

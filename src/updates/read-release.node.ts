@@ -1,7 +1,7 @@
 import { statSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { ArgumentError } from '../util/errors.js';
-import { IGNORED, listFiles } from '../util/release-files.node.js';
+import { ArgumentError } from '../util/arguments/errors.js';
+import { IGNORED, listFiles } from '../util/files/release-files.node.js';
 import { readIfPresent } from './update-copy.node.js';
 
 /**

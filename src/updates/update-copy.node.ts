@@ -3,9 +3,9 @@ import { existsSync, readFileSync } from 'node:fs';
 import { basename, dirname, extname, join } from 'node:path';
 import { type Notebook, serializeNotebook } from '../jupyter/notebook.js';
 import { tryParseNotebook } from '../jupyter/parse-ipynb.js';
-import { removeFile, writeFileAtomically } from '../util/atomic-write.node.js';
-import { decodeLeniently } from '../util/decode-text.js';
-import { ArgumentError } from '../util/errors.js';
+import { ArgumentError } from '../util/arguments/errors.js';
+import { removeFile, writeFileAtomically } from '../util/files/atomic-write.node.js';
+import { decodeLeniently } from '../util/text/decode-text.js';
 import { planUpdate, type UpdatePlan, type UpdateRequest } from './plan-update.js';
 
 export type CopyRequest = Omit<UpdateRequest, 'copy' | 'beforeSave' | 'loadHistory'>;

@@ -2,7 +2,7 @@
 import { createHash } from 'node:crypto';
 import { join } from 'node:path';
 import { tryParseJson } from '../jupyter/parse-ipynb.js';
-import { writeFileAtomically } from '../util/atomic-write.node.js';
+import { writeFileAtomically } from '../util/files/atomic-write.node.js';
 import { chooseBackupPath, readIfPresent } from './update-copy.node.js';
 
 export const OLDER_RELEASE =

@@ -1,7 +1,7 @@
 import { getKernel } from '../jupyter/kernel-bridge.js';
 import type { Comm, CommBridge, CommMessage } from '../jupyter/kernel-contract.js';
-import { checkFunction, checkString } from '../util/argument-checks.js';
-import { ArgumentError } from '../util/errors.js';
+import { checkFunction, checkString } from '../util/arguments/argument-checks.js';
+import { ArgumentError } from '../util/arguments/errors.js';
 
 /**
  * Comms let a page and a kernel exchange messages, even while no cell is running.

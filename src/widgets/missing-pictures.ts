@@ -5,7 +5,7 @@ import { fitsTable, TABLE_LIMIT } from '../figures/diagrams/round-table/round-gr
 import { drawGrid } from '../figures/diagrams/round-table/round-table.js';
 import { joinLines, toRecord } from '../jupyter/parse-ipynb.js';
 import type { SavedGame } from '../play/saved-game.js';
-import { ArgumentError } from '../util/errors.js';
+import { ArgumentError } from '../util/arguments/errors.js';
 import { drawSavedGame } from './game/static-figure.js';
 import { checkPlan } from './generals/check-plan.js';
 import type { GeneralsState } from './generals/order-tree.js';

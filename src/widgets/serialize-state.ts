@@ -1,5 +1,5 @@
 import { canonicalJson, NotAValue } from '../model/values/value.js';
-import { ArgumentError } from '../util/errors.js';
+import { ArgumentError } from '../util/arguments/errors.js';
 
 /*
  * Widget state consists of JSON values with binary data at any depth. The widget protocol sends the binary data in

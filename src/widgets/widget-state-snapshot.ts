@@ -2,7 +2,7 @@ import type { Figure } from '../figures/core/figure.js';
 import { escapeMarkup } from '../figures/core/format-text.js';
 import { displaySymbol, type MimeBundle } from '../jupyter/display.js';
 import { getKernel } from '../jupyter/kernel-bridge.js';
-import { toSvgUrl } from '../util/svg-url.js';
+import { toSvgUrl } from '../util/text/svg-url.js';
 import { type Widget, type WidgetOptions, widget } from './widget.js';
 
 /** How the current state of a widget appears without a kernel. */

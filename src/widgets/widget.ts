@@ -6,9 +6,9 @@ import {
   checkString,
   formatValue,
   isRecord,
-} from '../util/argument-checks.js';
-import { ArgumentError } from '../util/errors.js';
-import { requireOwnCell } from '../util/require-own-cell.js';
+} from '../util/arguments/argument-checks.js';
+import { ArgumentError } from '../util/arguments/errors.js';
+import { requireOwnCell } from '../util/cells/require-own-cell.js';
 import { withErrorBoundary } from './error-boundary.js';
 import { isSamePacked, type Packed, pack, unpack } from './serialize-state.js';
 import { WidgetComm } from './widget-protocol.js';

@@ -4,7 +4,7 @@ import { globSync } from 'node:fs';
 import semver from 'semver';
 import { expect, test } from 'vitest';
 import { RELEASED_EDITIONS } from '../../src/assignments/editions/released-editions.js';
-import { VERSION } from '../../src/util/version.js';
+import { VERSION } from '../../src/util/package/version.js';
 import { pages, readPage, repository } from '../examples/markdown-pages.js';
 
 const readJson = (file: string) => JSON.parse(readPage(file));

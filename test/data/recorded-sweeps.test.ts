@@ -3,7 +3,7 @@ import { basename, join } from 'node:path';
 import cdf from '@stdlib/stats-base-dists-binomial-cdf';
 import { describe, expect, it } from 'vitest';
 import { sample } from '../../src/engines/simulate/sample.js';
-import { gridPoints, type Sweep } from '../../src/engines/simulate/sweep.js';
+import { gridPoints, type Sweep } from '../../src/engines/sweep/sweep.js';
 import { experimentNamed } from '../../src/experiments/registry.js';
 import type { Estimate } from '../../src/stats/confidence-interval.js';
 import { parseRecorded, recorded, recordedNames } from '../../src/sweep-files/load-sweep.node.js';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { CachePolicy } from '../../src/engines/cache-policy.js';
+import { CachePolicy } from '../../src/engines/state-space/cache-policy.js';
 
 const STEPS_PER_RUN = 100;
 

@@ -9,7 +9,7 @@ import { solve } from '../../src/engines/solve/solve.js';
 import { send, setTimer, toss } from '../../src/model/actions.js';
 import type { AnyRole } from '../../src/model/role.js';
 import { type System, system } from '../../src/model/system.js';
-import { ProtocolError } from '../../src/util/errors.js';
+import { ProtocolError } from '../../src/util/arguments/errors.js';
 
 const ENGINES: [string, (system: System) => unknown][] = [
   ['explore', explore],

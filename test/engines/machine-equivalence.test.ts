@@ -1,8 +1,8 @@
 /** This tests the built library, which is what workers import. */
 // @module-tag long
 import { expect, test } from 'vitest';
-import { serializeClosure } from '../../dist/engines/batches/serializer/closure-serializer.node.js';
-import { importProgram } from '../../dist/engines/batches/serializer/library-modules.js';
+import { serializeClosure } from '../../dist/engines/closures/closure-serializer.node.js';
+import { importProgram } from '../../dist/engines/closures/library-modules.js';
 import type { AnyRole, End, System } from '../../dist/index.js';
 import * as library from '../../dist/index.js';
 import { chooseByTier } from '../support/release-tier.js';

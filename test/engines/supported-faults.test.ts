@@ -1,7 +1,11 @@
 /** Checks each entry of the table of supported faults against what the engine does, and against the manual. */
 // @module-tag long
 import { describe, expect, test } from 'vitest';
-import { type Engine, type FaultOption, SUPPORTED_FAULTS } from '../../src/engines/supported-faults.js';
+import {
+  type Engine,
+  type FaultOption,
+  SUPPORTED_FAULTS,
+} from '../../src/engines/faults/supported-faults.js';
 import {
   ArgumentError,
   always,

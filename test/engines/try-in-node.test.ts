@@ -1,11 +1,11 @@
 /** A module that fails to load switches off a fast path or a purity check without an error. Only the built library loads them. */
 import { spawnSync } from 'node:child_process';
 import { expect, test } from 'vitest';
-import { NODE_MODULE_PATHS } from '../../src/engines/try-in-node.js';
+import { NODE_MODULE_PATHS } from '../../src/engines/closures/try-in-node.js';
 
 test('the built library finds every module that it loads only in Node', () => {
   const script = `
-    import { NODE_MODULE_PATHS, tryInNode } from '${new URL('../../dist/engines/try-in-node.js', import.meta.url)}';
+    import { NODE_MODULE_PATHS, tryInNode } from '${new URL('../../dist/engines/closures/try-in-node.js', import.meta.url)}';
     const loaded = Object.keys(NODE_MODULE_PATHS).filter((name) => tryInNode((load) => load(name)));
     console.log(JSON.stringify(loaded));`;
   const { stdout, stderr } = spawnSync(process.execPath, ['--input-type=module', '--eval', script], {

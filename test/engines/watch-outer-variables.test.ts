@@ -2,8 +2,8 @@
 // @module-tag long
 import { join } from 'node:path';
 import { beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
-import { restoreProtocol } from '../../dist/engines/attacks/restore-protocol.js';
-import { watchOuterVariables } from '../../dist/engines/purity/watch-outer-variables.js';
+import { watchOuterVariables } from '../../dist/engines/simulate/watch-outer-variables.js';
+import { restoreProtocol } from '../../dist/engines/state-space/restore-protocol.js';
 import * as library from '../../dist/index.js';
 import { sweepInParallel } from '../../dist/parallel/sample-in-parallel.node.js';
 import { Client } from '../../kernel/test/support/kernel-client.js';

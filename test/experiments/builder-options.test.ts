@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest';
 import type { ParameterSpec } from '../../src/experiments/define-experiment.js';
 import * as library from '../../src/index.js';
-import { type Fields, isRecord } from '../../src/util/argument-checks.js';
+import { type Fields, isRecord } from '../../src/util/arguments/argument-checks.js';
 import { call, type Name } from '../api/arguments/refusals.js';
 
 const { ArgumentError, constant, list, ownBit, run, silent, system, together, topology, uniform } = library;

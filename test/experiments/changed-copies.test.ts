@@ -1,7 +1,7 @@
 /** What a user writes in a copy of a built-in system takes effect, or is refused or warned of. No caption describes a replaced part. */
 // @module-tag long
 import { describe, expect, test } from 'vitest';
-import { specifications } from '../../src/engines/specification.js';
+import { specifications } from '../../src/engines/built-ins/specification.js';
 import { experiments } from '../../src/experiments/registry.js';
 import { WORDING } from '../../src/experiments/wording.js';
 import {
@@ -37,7 +37,7 @@ import {
   type Value,
   validity,
 } from '../../src/index.js';
-import { runMuted } from '../../src/util/mute-console.js';
+import { runMuted } from '../../src/util/side-effects/mute-console.js';
 import { captureWarnings } from '../engines/compare/protocols.js';
 import { addForRelease } from '../support/release-tier.js';
 

@@ -1,6 +1,6 @@
 // @module-tag long
 import { expect, test } from 'vitest';
-import { withoutNotices } from '../../src/engines/results/unproven-results.js';
+import { withoutNotices } from '../../src/engines/built-ins/unproven-results.js';
 import * as library from '../../src/index.js';
 import { quorumlab } from '../cli/run-cli.js';
 

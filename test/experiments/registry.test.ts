@@ -1,8 +1,8 @@
 /** What every built-in experiment must satisfy. The cases come from the registry, so a new experiment needs no entry here. */
 // @module-tag long
 import { describe, expect, test } from 'vitest';
-import { withoutNotices } from '../../src/engines/results/unproven-results.js';
-import { specifications } from '../../src/engines/specification.js';
+import { specifications } from '../../src/engines/built-ins/specification.js';
+import { withoutNotices } from '../../src/engines/built-ins/unproven-results.js';
 import { Random } from '../../src/engines/state-space/random.js';
 import type { ParameterSpec } from '../../src/experiments/define-experiment.js';
 import * as entry from '../../src/experiments/index.js';

@@ -4,7 +4,7 @@ import { broadcast, send, setTimer } from '../../src/model/actions.js';
 import { together } from '../../src/model/compose-roles.js';
 import type { AnyRole } from '../../src/model/role.js';
 import { system } from '../../src/model/system.js';
-import { ArgumentError } from '../../src/util/errors.js';
+import { ArgumentError } from '../../src/util/arguments/errors.js';
 
 const counter: AnyRole = {
   start: () => ({ heard: 0 }),

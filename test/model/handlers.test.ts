@@ -14,7 +14,7 @@ import {
 import type { AnyRole } from '../../src/model/role.js';
 import { system } from '../../src/model/system.js';
 import type { Value } from '../../src/model/values/value.js';
-import { ProtocolError } from '../../src/util/errors.js';
+import { ProtocolError } from '../../src/util/arguments/errors.js';
 
 /** Two nodes; node 0 sends node 1 a Hello, whose handler is the one under test. */
 const pair = (hello: unknown, more: Partial<AnyRole> = {}) =>

@@ -10,7 +10,7 @@ import { always } from '../../src/engines/state-space/properties.js';
 import { machine } from '../../src/model/machine/machine.js';
 import { system } from '../../src/model/system.js';
 import { canonicalJson } from '../../src/model/values/value.js';
-import { ProtocolError } from '../../src/util/errors.js';
+import { ProtocolError } from '../../src/util/arguments/errors.js';
 import { Draw } from '../engines/draw.js';
 
 // biome-ignore lint/suspicious/noExplicitAny: the handlers are generated

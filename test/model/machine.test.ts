@@ -10,7 +10,7 @@ import {
   machine,
 } from '../../src/model/machine/machine.js';
 import { system } from '../../src/model/system.js';
-import { ProtocolError } from '../../src/util/errors.js';
+import { ProtocolError } from '../../src/util/arguments/errors.js';
 
 // biome-ignore lint/suspicious/noExplicitAny: the handlers under test break the rules
 type Any = any;

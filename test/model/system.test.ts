@@ -9,7 +9,7 @@ import {
   uniform,
 } from '../../src/model/network.js';
 import { system } from '../../src/model/system.js';
-import { ArgumentError } from '../../src/util/errors.js';
+import { ArgumentError } from '../../src/util/arguments/errors.js';
 
 const idle = { start: () => 0 };
 const cycle: unknown[] = [];

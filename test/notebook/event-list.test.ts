@@ -7,7 +7,7 @@ import { broadcast } from '../../src/model/actions.js';
 import { role } from '../../src/model/role.js';
 import { system } from '../../src/model/system.js';
 import { eventList } from '../../src/notebook/event-list.js';
-import { ArgumentError } from '../../src/util/errors.js';
+import { ArgumentError } from '../../src/util/arguments/errors.js';
 
 const names = ['General A', 'General B'];
 

@@ -1,9 +1,9 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { sweep, sweepSteps } from '../../src/engines/simulate/sweep.js';
+import { sweep, sweepSteps } from '../../src/engines/sweep/sweep.js';
 import { paxosRound } from '../../src/experiments/paxos/paxos.js';
 import type { KernelBridge, MimeBundle, ProgressArea } from '../../src/jupyter/kernel-contract.js';
 import { drainWithProgress, withProgress } from '../../src/notebook/progress-bar.js';
-import { printWarning } from '../../src/util/warn-in-cell.js';
+import { printWarning } from '../../src/util/cells/warn-in-cell.js';
 
 const place = Symbol.for('quorumlab.kernel');
 const host = globalThis as Record<symbol, unknown>;

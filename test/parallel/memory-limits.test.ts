@@ -114,7 +114,7 @@ describe.runIf(process.platform === 'linux')('under ulimit -v', () => {
   test('a run that fills the address space ends with an error', async () => {
     const { ended, stdout } = await runProgram(
       `import { role, run, send, system } from 'quorumlab';
-       import { measureFreeAddressSpace } from './dist/util/address-space.js';
+       import { measureFreeAddressSpace } from './dist/util/resources/address-space.js';
        globalThis.ballast = new ArrayBuffer(measureFreeAddressSpace() - 160 * 2 ** 20);
        const player = role({
          start: ({ id }) => [{ n: 0 }, send(1 - id, { type: 'Count', n: 1 })],

@@ -4,14 +4,14 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { sample } from '../../src/engines/simulate/sample.js';
-import { range, sweep } from '../../src/engines/simulate/sweep.js';
+import { range, sweep } from '../../src/engines/sweep/sweep.js';
 import { paxos } from '../../src/experiments/paxos/paxos.js';
 import { broadcast, decide } from '../../src/model/actions.js';
 import { uniform } from '../../src/model/network.js';
 import { role } from '../../src/model/role.js';
 import { type End, system } from '../../src/model/system.js';
 import { deserializeError, serializeError } from '../../src/parallel/serialize-error.js';
-import { ArgumentError, ProtocolError } from '../../src/util/errors.js';
+import { ArgumentError, ProtocolError } from '../../src/util/arguments/errors.js';
 import { root } from '../cli/run-cli.js';
 import { folderWith, GREETING } from '../support/temp-folder.js';
 

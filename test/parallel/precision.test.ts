@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { sample } from '../../src/engines/simulate/sample.js';
-import { sweep } from '../../src/engines/simulate/sweep.js';
+import { sweep } from '../../src/engines/sweep/sweep.js';
 import { paxosRound } from '../../src/experiments/paxos/paxos.js';
 import { parseRecorded } from '../../src/sweep-files/load-sweep.node.js';
 import { called, root } from '../cli/run-cli.js';

@@ -3,7 +3,7 @@
 
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { poseRoundProblem } from '../../src/engines/attacks/tolerance.js';
+import { poseRoundProblem } from '../../src/engines/tolerance/tolerance.js';
 import { formatLink, readHistory } from '../../src/figures/diagrams/round-table/round-history.js';
 import * as library from '../../src/index.js';
 import { findPosition } from '../../src/play/rounds/convert-runs.js';

@@ -147,6 +147,6 @@ test('an earlier version, uncommitted changes and an unknown layout are refused 
   writeFileSync(join(root, FILES.version), 'export {};\n');
   expect(release('99.0.0').stderr).toMatch(/uncommitted changes.*\n M src\/util\/version\.ts/);
   git('commit', '-am', 'Remove the constant');
-  expect(release('99.0.0').stderr).toContain('Cannot update src/util/version.ts');
+  expect(release('99.0.0').stderr).toContain('Cannot update src/util/package/version.ts');
   expect(git('status', '--short')).toBe('');
 });

@@ -2,7 +2,7 @@ import cdf from '@stdlib/stats-base-dists-binomial-cdf';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { wilson } from '../../src/stats/confidence-interval.js';
-import { ArgumentError } from '../../src/util/errors.js';
+import { ArgumentError } from '../../src/util/arguments/errors.js';
 
 describe("Wilson's interval", () => {
   test.each([

@@ -1,6 +1,6 @@
 import { parquetMetadata, parquetReadObjects } from 'hyparquet';
 import { expect, test } from 'vitest';
-import { type Sweep, sweep } from '../../src/engines/simulate/sweep.js';
+import { type Sweep, sweep } from '../../src/engines/sweep/sweep.js';
 import { replicas } from '../../src/index.js';
 import { sweepRows } from '../../src/sweep-files/tabulate-sweep.js';
 import { sweepParquet } from '../../src/sweep-files/write-parquet.js';

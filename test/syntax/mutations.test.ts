@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { isMutation } from '../../src/engines/batches/serializer/allowlist.node.js';
-import { parseOuterState } from '../../src/engines/explore/diagnostics/mutated-variables.node.js';
+import { isMutation } from '../../src/engines/closures/allowlist.node.js';
+import { parseOuterState } from '../../src/engines/closures/mutated-variables.node.js';
 import { compileCell } from '../../src/grading/runner/compile-cell.node.js';
 import { findFreeVariables, type SyntaxNode } from '../../src/syntax/free-variables.js';
 import { parseFunction } from '../../src/syntax/parse-function.js';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { checkInteger, checkProbability, formatValue } from '../../src/util/argument-checks.js';
+import { checkInteger, checkProbability, formatValue } from '../../src/util/arguments/argument-checks.js';
 
 test.each([
   ['trials', '`trials` must'],

@@ -9,7 +9,7 @@ import {
   moveFile,
   removeFile,
   writeFileAtomically,
-} from '../../src/util/atomic-write.node.js';
+} from '../../src/util/files/atomic-write.node.js';
 import { pretendWindows } from '../support/pretend-windows.js';
 
 let folder: string;

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { decodeFile, decodeLeniently, decodeUnicode } from '../../src/util/decode-text.js';
+import { decodeFile, decodeLeniently, decodeUnicode } from '../../src/util/text/decode-text.js';
 
 const WITH_MARK = [
   (text: string) => Buffer.from(`\ufeff${text}`),

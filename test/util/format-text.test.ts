@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { formatDuration } from '../../src/util/format-text.js';
+import { formatDuration } from '../../src/util/text/format-text.js';
 
 test.each([
   [0.2, '1 s'],

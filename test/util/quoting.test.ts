@@ -4,8 +4,8 @@ import { runInThisContext } from 'node:vm';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { quoteString as quoteInKernel } from '../../kernel/src/util/quote-string.js';
-import { quoteString } from '../../src/util/format-text.js';
-import { quoteForShell } from '../../src/util/shell-quote.node.js';
+import { quoteString } from '../../src/util/text/format-text.js';
+import { quoteForShell } from '../../src/util/text/shell-quote.node.js';
 import { pretendWindows } from '../support/pretend-windows.js';
 
 test.each([

@@ -1,7 +1,7 @@
 import { dsvFormat } from 'd3-dsv';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { findSeparator, splitCsv } from '../../src/util/split-csv.js';
+import { findSeparator, splitCsv } from '../../src/util/text/split-csv.js';
 
 const split = (text: string): (readonly string[])[] => splitCsv('a.csv', text, ',').map(({ cells }) => cells);
 

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { lossCurve, paxosRound, recorded, saveSweep, sweep, table } from 'quorumlab';
 import { gradeCourse, sampleInParallel } from 'quorumlab/parallel';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { expandPath } from '../../src/util/user-path.js';
+import { expandPath } from '../../src/util/files/user-path.js';
 import { called } from '../cli/run-cli.js';
 import { pretendWindows } from '../support/pretend-windows.js';
 

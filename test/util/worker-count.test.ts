@@ -2,7 +2,7 @@
 import fs from 'node:fs';
 import os from 'node:os';
 import { afterEach, expect, test, vi } from 'vitest';
-import { chooseWorkerCount } from '../../src/util/worker-count.js';
+import { chooseWorkerCount } from '../../src/util/resources/worker-count.js';
 
 const MB = 2 ** 20;
 const RSS = 100 * MB;

@@ -4,7 +4,7 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { cp, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { ArgumentError } from '../../dist/util/errors.js';
+import { ArgumentError } from '../../dist/util/arguments/errors.js';
 import { formatJupyterJson } from '../../kernel/src/util/jupyter-json.mjs';
 import { places, pythonOf, sitePackagesOf } from '../../scripts/lib/paths.mjs';
 import { bundle } from './bundle.mjs';

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { explore, termination, twoGenerals } from '../../../src/index.js';
 import { displaySymbol } from '../../../src/jupyter/display.js';
-import { attachDisplay } from '../../../src/util/result-display.js';
+import { attachDisplay } from '../../../src/util/cells/result-display.js';
 import { renderExcerpt } from '../../src/report/excerpt.js';
 import { htmlReport } from '../../src/report/html.js';
 import { code, display, markdown, openReport, stream } from './notebooks.js';

@@ -1,5 +1,5 @@
 import { SearchTree } from '../../engines/state-space/search-tree.js';
-import { reportActivity } from '../../util/drain-generator.js';
+import { reportActivity } from '../../util/algorithms/drain-generator.js';
 import type { Violation } from '../refutation.js';
 import { type Configuration, type Configurations, findViolation } from './configurations.js';
 

@@ -1,4 +1,4 @@
-import { reportActivity } from '../../util/drain-generator.js';
+import { reportActivity } from '../../util/algorithms/drain-generator.js';
 import type { Violation } from '../refutation.js';
 import { type Cause, type Configuration, type Configurations, findViolation } from './configurations.js';
 

@@ -2,8 +2,8 @@ import { type Run, run } from '../../engines/simulate/run.js';
 import { type Stopping, stopping } from '../../model/stop-after-sends.js';
 import { system } from '../../model/system.js';
 import { floodSetNode } from '../../protocols/consensus/flood-set.js';
-import { formatValue } from '../../util/argument-checks.js';
-import { formatList } from '../../util/format-text.js';
+import { formatValue } from '../../util/arguments/argument-checks.js';
+import { formatList } from '../../util/text/format-text.js';
 import { assignment } from '../authoring/assignment.js';
 import {
   AnswerError,

@@ -1,5 +1,5 @@
 /** Runs a check on an answer with open parts, without the check having to know about them. */
-import type { Fields } from '../../util/argument-checks.js';
+import type { Fields } from '../../util/arguments/argument-checks.js';
 import { isRole } from '../shared/dropped-action-hint.js';
 import {
   catchFinding,

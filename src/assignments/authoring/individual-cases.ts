@@ -1,6 +1,6 @@
 /** The option `cases` of an assignment, which gives each student different data. */
 import { checkPlainValue } from '../../model/values/value.js';
-import { checkRecord, checkString } from '../../util/argument-checks.js';
+import { checkRecord, checkString } from '../../util/arguments/argument-checks.js';
 import type { Feedback, Finding, Task } from '../shared/feedback.js';
 import { createPicker } from '../shared/per-student-questions.js';
 import type { AnyAssignment } from './definition.js';

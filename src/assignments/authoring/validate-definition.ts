@@ -6,8 +6,8 @@ import {
   checkRecord,
   checkString,
   invalidArgument,
-} from '../../util/argument-checks.js';
-import { ArgumentError } from '../../util/errors.js';
+} from '../../util/arguments/argument-checks.js';
+import { ArgumentError } from '../../util/arguments/errors.js';
 
 /** The source of a pattern for an assignment's id. Ids occur in file names, CSV columns and Markdown. */
 export const ID_PATTERN = '[A-Za-z0-9_$]+(?:[.-][A-Za-z0-9_$]+)*';

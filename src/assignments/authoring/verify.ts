@@ -1,19 +1,19 @@
 import { type ExploreOptions, explore, type Verdict } from '../../engines/explore/explore.js';
+import { getCheckAuthor, runAsCheck } from '../../engines/faults/check-scope.js';
+import type { Restriction } from '../../engines/faults/suspects.js';
 import { fuzz, fuzzWithoutAdvice } from '../../engines/fuzz/fuzz.js';
 import type { FuzzOptions } from '../../engines/fuzz/options.js';
-import { getCheckAuthor, runAsCheck } from '../../engines/question/check-scope.js';
 import { checkQuestion } from '../../engines/question/single-system.js';
-import type { Restriction } from '../../engines/question/suspects.js';
 import type { ExploreFaults } from '../../engines/state-space/fault-rules.js';
 import { checkProperties, type Property } from '../../engines/state-space/properties.js';
 import { resolveNodeNames } from '../../figures/core/check-arguments.js';
 import { formatQuantity } from '../../figures/core/format-text.js';
 import { describeRestriction } from '../../figures/narration/describe-restriction.js';
 import { checkSystem, type System } from '../../model/system.js';
-import { checkBoolean, checkFunction, checkRecord } from '../../util/argument-checks.js';
-import { distinct } from '../../util/collections.js';
-import { ArgumentError, QuestionError } from '../../util/errors.js';
-import { formatList } from '../../util/format-text.js';
+import { distinct } from '../../util/algorithms/collections.js';
+import { checkBoolean, checkFunction, checkRecord } from '../../util/arguments/argument-checks.js';
+import { ArgumentError, QuestionError } from '../../util/arguments/errors.js';
+import { formatList } from '../../util/text/format-text.js';
 import type { Finding } from '../shared/feedback.js';
 
 /** What `verify` reads from the result of `explore` or `fuzz`. */

@@ -4,8 +4,8 @@ import { machine } from '../../model/machine/machine.js';
 import type { AnyRole } from '../../model/role.js';
 import { system } from '../../model/system.js';
 import type { Bit } from '../../protocols/consensus/naive-protocols.js';
-import { listNodes } from '../../util/collections.js';
-import { formatList } from '../../util/format-text.js';
+import { listNodes } from '../../util/algorithms/collections.js';
+import { formatList } from '../../util/text/format-text.js';
 import { assignment } from '../authoring/assignment.js';
 import {
   AnswerError,

@@ -6,7 +6,7 @@ import { initialLocals } from '../../engines/state-space/initial-local-states.js
 import type { Property } from '../../engines/state-space/properties.js';
 import { type AnyRole, checkRole } from '../../model/role.js';
 import type { System } from '../../model/system.js';
-import { listNodes } from '../../util/collections.js';
+import { listNodes } from '../../util/algorithms/collections.js';
 import { noteBuiltRole } from '../shared/dropped-action-hint.js';
 import { requireFunction, type Witness } from '../shared/feedback.js';
 

@@ -13,7 +13,7 @@ import { replay } from '../../engines/state-space/replay.js';
 import { type Action, listOtherNodes, send } from '../../model/actions.js';
 import { type AnyRole, mapHandlers, normalizeStep, type Self, type Step } from '../../model/role.js';
 import { type End, type System, system } from '../../model/system.js';
-import { listNodes } from '../../util/collections.js';
+import { listNodes } from '../../util/algorithms/collections.js';
 import { assignment } from '../authoring/assignment.js';
 import { verify } from '../authoring/verify.js';
 import type { Finding } from '../shared/feedback.js';

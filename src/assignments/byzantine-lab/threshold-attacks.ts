@@ -5,8 +5,8 @@
 
 import { send } from '../../model/actions.js';
 import type { AnyRole } from '../../model/role.js';
-import { listNodes } from '../../util/collections.js';
-import { formatList } from '../../util/format-text.js';
+import { listNodes } from '../../util/algorithms/collections.js';
+import { formatList } from '../../util/text/format-text.js';
 
 /** A message that every traitor sends at the start. Only the sender sends an Initial. */
 export interface Lie {

@@ -9,7 +9,7 @@ import type { RunMessage } from '../../engines/results/run-record.js';
 import type { Random } from '../../engines/state-space/random.js';
 import { send, setTimer } from '../../model/actions.js';
 import { type AnyRole, role } from '../../model/role.js';
-import { listNodes } from '../../util/collections.js';
+import { listNodes } from '../../util/algorithms/collections.js';
 import { shuffle } from '../shared/shuffle.js';
 import { VALUES } from './lab-model.js';
 

@@ -1,5 +1,5 @@
 /** Works out which assignments the numbers in a notebook's text stand for. The notebook may be of any edition, or mix several. */
-import { isRecord } from '../../util/argument-checks.js';
+import { isRecord } from '../../util/arguments/argument-checks.js';
 import { ASSIGNMENT_HEADING, findCheckCalls, parseWrittenAnswer } from '../authoring/notebook-text.js';
 import {
   EDITIONS,

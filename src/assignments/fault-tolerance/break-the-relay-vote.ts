@@ -1,6 +1,6 @@
 import { type Context, machine } from '../../model/machine/machine.js';
 import { system } from '../../model/system.js';
-import { formatList } from '../../util/format-text.js';
+import { formatList } from '../../util/text/format-text.js';
 import { assignment } from '../authoring/assignment.js';
 import { callAnswer, type Finding, requireFunction } from '../shared/feedback.js';
 import { runWithout } from '../shared/lost-messages.js';

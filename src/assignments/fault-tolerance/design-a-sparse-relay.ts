@@ -1,7 +1,7 @@
 import { type Run, run } from '../../engines/simulate/run.js';
 import { machine } from '../../model/machine/machine.js';
 import { type System, system } from '../../model/system.js';
-import { formatList } from '../../util/format-text.js';
+import { formatList } from '../../util/text/format-text.js';
 import { assignment } from '../authoring/assignment.js';
 import { callAnswer, type Finding, requireFunction, wrongResult } from '../shared/feedback.js';
 

@@ -6,7 +6,7 @@ import type { Pending } from '../../engines/state-space/execution.js';
 import { Random } from '../../engines/state-space/random.js';
 import { TransitionCache } from '../../engines/state-space/transition-cache.js';
 import type { AnyRole } from '../../model/role.js';
-import { listNodes } from '../../util/collections.js';
+import { listNodes } from '../../util/algorithms/collections.js';
 import type { Finding } from '../shared/feedback.js';
 import {
   buildSystem,

@@ -11,7 +11,7 @@ import {
   wrapHandlers,
 } from '../../model/role.js';
 import { type System, system } from '../../model/system.js';
-import { listNodes } from '../../util/collections.js';
+import { listNodes } from '../../util/algorithms/collections.js';
 import type { Finding } from '../shared/feedback.js';
 
 /** The requests that reach one node. */

@@ -7,7 +7,7 @@ import { always, type Property } from '../../engines/state-space/properties.js';
 import { Random } from '../../engines/state-space/random.js';
 import { TransitionCache } from '../../engines/state-space/transition-cache.js';
 import type { AnyRole } from '../../model/role.js';
-import { formatList } from '../../util/format-text.js';
+import { formatList } from '../../util/text/format-text.js';
 import { assignment } from '../authoring/assignment.js';
 import type { Assignment, AssignmentDefinition } from '../authoring/definition.js';
 import { catchFinding, type Finding, passes, type Verdict } from '../shared/feedback.js';

@@ -11,8 +11,8 @@ import type { AnyRole } from '../../model/role.js';
 import { type Local, type LocalStep, localStep } from '../../model/step/local-step.js';
 import type { End, System } from '../../model/system.js';
 import type { Value } from '../../model/values/value.js';
-import { ProtocolError } from '../../util/errors.js';
-import { runMuted } from '../../util/mute-console.js';
+import { ProtocolError } from '../../util/arguments/errors.js';
+import { runMuted } from '../../util/side-effects/mute-console.js';
 import { verify } from '../authoring/verify.js';
 import type { Finding } from '../shared/feedback.js';
 import {

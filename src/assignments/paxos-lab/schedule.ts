@@ -9,7 +9,7 @@ import type { Random } from '../../engines/state-space/random.js';
 import { replay } from '../../engines/state-space/replay.js';
 import type { TransitionCache } from '../../engines/state-space/transition-cache.js';
 import type { Toss } from '../../model/event.js';
-import { runMuted } from '../../util/mute-console.js';
+import { runMuted } from '../../util/side-effects/mute-console.js';
 import { AnswerError, type Finding } from '../shared/feedback.js';
 
 /** A message that has been sent. It can be delivered any number of times. */

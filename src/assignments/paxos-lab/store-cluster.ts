@@ -2,7 +2,7 @@ import type { FaultOptions } from '../../model/faults.js';
 import type { NetworkOptions } from '../../model/network.js';
 import { type AnyRole, checkRole } from '../../model/role.js';
 import type { End, System } from '../../model/system.js';
-import { checkInteger, checkOptionNames, checkRecord } from '../../util/argument-checks.js';
+import { checkInteger, checkOptionNames, checkRecord } from '../../util/arguments/argument-checks.js';
 import { buildStore, countAnswers, createScripts } from './store-system.js';
 
 /** The options of {@link storeCluster}. */

@@ -2,7 +2,7 @@
 
 import { termination } from '../../engines/state-space/properties.js';
 import type { AnyRole } from '../../model/role.js';
-import { listNodes } from '../../util/collections.js';
+import { listNodes } from '../../util/algorithms/collections.js';
 import { assignment } from '../authoring/assignment.js';
 import { checkDuels, checkInterruptedBallots, checkMinorities, type Model } from './competing-ballots.js';
 import { buildSystem, LOSSY, RESTARTS, type Scenario } from './consensus-system.js';

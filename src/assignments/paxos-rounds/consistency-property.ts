@@ -6,8 +6,8 @@ import { referencePaxos } from '../../experiments/paxos/reference-paxos.js';
 import type { End, System } from '../../model/system.js';
 import type { Value } from '../../model/values/value.js';
 import type { Acceptor } from '../../protocols/paxos/paxos.js';
-import { formatValue } from '../../util/argument-checks.js';
-import { formatThrown } from '../../util/user-values.js';
+import { formatValue } from '../../util/arguments/argument-checks.js';
+import { formatThrown } from '../../util/arguments/user-values.js';
 import { assignment } from '../authoring/assignment.js';
 import {
   AnswerError,

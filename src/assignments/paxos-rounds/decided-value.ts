@@ -10,7 +10,7 @@ import {
   Last,
   type PaxosMessage,
 } from '../../protocols/paxos/paxos.js';
-import { formatValue } from '../../util/argument-checks.js';
+import { formatValue } from '../../util/arguments/argument-checks.js';
 import { assignment } from '../authoring/assignment.js';
 import {
   AnswerError,

@@ -1,5 +1,5 @@
 /** Judges the two checked parts of a generated problem: the break and the repair. */
-import { runAsCheck } from '../../engines/question/check-scope.js';
+import { runAsCheck } from '../../engines/faults/check-scope.js';
 import type { Run, RunMessage } from '../../engines/simulate/run.js';
 import {
   always,
@@ -11,9 +11,9 @@ import {
 import { describeValue } from '../../figures/narration/describe-value.js';
 import { getMessageType } from '../../figures/narration/message-labels.js';
 import { deepEqual, type Value } from '../../model/values/value.js';
-import { formatValue, isRecord } from '../../util/argument-checks.js';
-import { ArgumentError, ProtocolError } from '../../util/errors.js';
-import { formatList } from '../../util/format-text.js';
+import { formatValue, isRecord } from '../../util/arguments/argument-checks.js';
+import { ArgumentError, ProtocolError } from '../../util/arguments/errors.js';
+import { formatList } from '../../util/text/format-text.js';
 import { verify } from '../authoring/verify.js';
 import { AnswerError, catchFinding, type Finding } from '../shared/feedback.js';
 import {

@@ -8,8 +8,8 @@ import {
   checkOptionNames,
   checkString,
   invalidArgument,
-} from '../../util/argument-checks.js';
-import { ArgumentError } from '../../util/errors.js';
+} from '../../util/arguments/argument-checks.js';
+import { ArgumentError } from '../../util/arguments/errors.js';
 import type { Picker } from '../shared/per-student-questions.js';
 
 /** A mistake that a designer could make. */

@@ -9,8 +9,8 @@ import { getMessageType } from '../../figures/narration/message-labels.js';
 import type { System } from '../../model/system.js';
 import { deepEqual, type Value } from '../../model/values/value.js';
 import { writeScript } from '../../play/write-script.js';
-import { ArgumentError } from '../../util/errors.js';
-import { formatThrown } from '../../util/user-values.js';
+import { ArgumentError } from '../../util/arguments/errors.js';
+import { formatThrown } from '../../util/arguments/user-values.js';
 import { createPicker, type Picker } from '../shared/per-student-questions.js';
 import {
   attemptScript,

@@ -1,6 +1,6 @@
 /** The wording of a generated problem, which practice, homework and exams share. */
 import { describeValue } from '../../figures/narration/describe-value.js';
-import { formatList } from '../../util/format-text.js';
+import { formatList } from '../../util/text/format-text.js';
 import { listNames, type Problem, type SolvedProblem } from './problem.js';
 
 export const GOAL = 'Violate agreement: have two different values decided, by two nodes or by the same one.';

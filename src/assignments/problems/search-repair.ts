@@ -4,7 +4,7 @@ import { computeClosure } from '../../engines/explore/reduction/local-reachabili
 import { applyFaults, resolveFaults } from '../../engines/state-space/fault-rules.js';
 import type { Property } from '../../engines/state-space/properties.js';
 import { type AnyHandler, normalizeStep, wrapHandlers } from '../../model/role.js';
-import { ProtocolError } from '../../util/errors.js';
+import { ProtocolError } from '../../util/arguments/errors.js';
 import { verify } from '../authoring/verify.js';
 import type { Finding } from '../shared/feedback.js';
 import { createSystem, listNames, type Problem, type Roles } from './problem.js';

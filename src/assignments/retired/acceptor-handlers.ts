@@ -17,7 +17,7 @@ import {
   type PaxosMessage,
   startOfRound,
 } from '../../protocols/paxos/paxos.js';
-import { formatValue } from '../../util/argument-checks.js';
+import { formatValue } from '../../util/arguments/argument-checks.js';
 import { assignment } from '../authoring/assignment.js';
 import { DROPPED_ACTION_HINT } from '../shared/dropped-action-hint.js';
 import {

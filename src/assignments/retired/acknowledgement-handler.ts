@@ -9,7 +9,7 @@ import {
   type ResentLetter,
   resendingGeneral,
 } from '../../protocols/two-generals.js';
-import { formatValue } from '../../util/argument-checks.js';
+import { formatValue } from '../../util/arguments/argument-checks.js';
 import { assignment } from '../authoring/assignment.js';
 import { DROPPED_ACTION_HINT } from '../shared/dropped-action-hint.js';
 import { type Finding, requireFunction } from '../shared/feedback.js';

@@ -3,7 +3,7 @@ import { constant } from '../../model/network.js';
 import { type AnyRole, checkRole } from '../../model/role.js';
 import { system } from '../../model/system.js';
 import { heartbeatSender } from '../../protocols/failure-detector.js';
-import { formatValue } from '../../util/argument-checks.js';
+import { formatValue } from '../../util/arguments/argument-checks.js';
 import { assignment } from '../authoring/assignment.js';
 import { AnswerError, type Finding } from '../shared/feedback.js';
 

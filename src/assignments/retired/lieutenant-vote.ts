@@ -7,7 +7,7 @@ import { system } from '../../model/system.js';
 import type { OrdersMessage } from '../../protocols/byzantine/oral-messages.js';
 import { COMMANDER, lieutenants } from '../../protocols/byzantine/relay-paths.js';
 import { anything } from '../../protocols/byzantine/traitors.js';
-import { formatValue } from '../../util/argument-checks.js';
+import { formatValue } from '../../util/arguments/argument-checks.js';
 import { assignment } from '../authoring/assignment.js';
 import {
   callAnswer,

@@ -1,5 +1,5 @@
 import { binomialCdf } from '../../stats/stdlib/binomial-cdf.js';
-import { formatPercent } from '../../util/format-text.js';
+import { formatPercent } from '../../util/text/format-text.js';
 import { assignment } from '../authoring/assignment.js';
 import {
   describeReturn,

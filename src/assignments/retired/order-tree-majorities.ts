@@ -1,5 +1,5 @@
-import { formatValue } from '../../util/argument-checks.js';
-import { formatList } from '../../util/format-text.js';
+import { formatValue } from '../../util/arguments/argument-checks.js';
+import { formatList } from '../../util/text/format-text.js';
 import { assignment } from '../authoring/assignment.js';
 import {
   AnswerError,

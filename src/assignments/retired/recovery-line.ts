@@ -1,4 +1,4 @@
-import { formatList } from '../../util/format-text.js';
+import { formatList } from '../../util/text/format-text.js';
 import { assignment } from '../authoring/assignment.js';
 import { type Finding, requireFunction, wrongResult } from '../shared/feedback.js';
 import { callWithOpenParts, reportOpenParts, selectAnsweredItems } from '../shared/open-parts.js';

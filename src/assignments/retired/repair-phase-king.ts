@@ -4,7 +4,7 @@ import { consistency, termination, unanimity } from '../../engines/state-space/p
 import { machine } from '../../model/machine/machine.js';
 import type { AnyRole } from '../../model/role.js';
 import { system } from '../../model/system.js';
-import { listNodes } from '../../util/collections.js';
+import { listNodes } from '../../util/algorithms/collections.js';
 import { assignment } from '../authoring/assignment.js';
 import { verify } from '../authoring/verify.js';
 import { createRole } from '../byzantine-lab/lab-model.js';

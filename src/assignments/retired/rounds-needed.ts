@@ -1,4 +1,4 @@
-import { formatRate } from '../../util/format-text.js';
+import { formatRate } from '../../util/text/format-text.js';
 import { assignment } from '../authoring/assignment.js';
 import { checkIntegerFormula } from '../shared/check-formula.js';
 

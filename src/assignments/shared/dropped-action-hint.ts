@@ -1,4 +1,4 @@
-import { listStartedClients } from '../../engines/linearizability/client-state.js';
+import { listStartedClients } from '../../engines/results/client-state.js';
 import type { Run } from '../../engines/results/run-record.js';
 import { isMachine } from '../../model/machine/machine.js';
 import type { AnyRole } from '../../model/role.js';

@@ -7,10 +7,10 @@ import type { Property } from '../../engines/state-space/properties.js';
 import type { Judgement } from '../../experiments/consensus/judge-candidates.js';
 import type { SpaceTimeOptions } from '../../figures/diagrams/space-time/options.js';
 import type { System } from '../../model/system.js';
-import { AddressSpaceError } from '../../util/address-space.js';
-import { type Fields, formatValue, isRecord } from '../../util/argument-checks.js';
-import { ArgumentError, ProtocolError, QuestionError } from '../../util/errors.js';
-import { formatThrown, isThenable } from '../../util/user-values.js';
+import { type Fields, formatValue, isRecord } from '../../util/arguments/argument-checks.js';
+import { ArgumentError, ProtocolError, QuestionError } from '../../util/arguments/errors.js';
+import { formatThrown, isThenable } from '../../util/arguments/user-values.js';
+import { AddressSpaceError } from '../../util/resources/address-space.js';
 import { locateError } from './locate-error.js';
 import { takeStandIn } from './stand-ins.js';
 

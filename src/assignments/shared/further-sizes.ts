@@ -1,6 +1,6 @@
 /* Different formulas can coincide at the sizes that earn points, so a proved answer is also attacked at other sizes. */
-import type { RoundProblem } from '../../engines/attacks/rounds/round-model.js';
-import { attackTwoCamps, type FaultPlan } from '../../engines/attacks/rounds/two-camps.js';
+import type { RoundProblem } from '../../engines/question/round-model.js';
+import { attackTwoCamps, type FaultPlan } from '../../engines/rounds/two-camps.js';
 import { run as simulate } from '../../engines/simulate/run.js';
 import { catchFinding, type Finding, NotStarted } from './feedback.js';
 import { getGradedStudent } from './per-student-questions.js';

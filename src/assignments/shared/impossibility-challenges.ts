@@ -8,7 +8,7 @@ import { consistency, decisionsIn } from '../../engines/state-space/properties.j
 import { exponential } from '../../model/network.js';
 import { checkRole } from '../../model/role.js';
 import { system } from '../../model/system.js';
-import { formatValue } from '../../util/argument-checks.js';
+import { formatValue } from '../../util/arguments/argument-checks.js';
 import { assignment } from '../authoring/assignment.js';
 import type { Assignment } from '../authoring/definition.js';
 import { verify } from '../authoring/verify.js';

@@ -1,6 +1,6 @@
 import { type Run, run } from '../../engines/simulate/run.js';
 import type { System } from '../../model/system.js';
-import { formatValue } from '../../util/argument-checks.js';
+import { formatValue } from '../../util/arguments/argument-checks.js';
 import { AnswerError, describeResult } from './feedback.js';
 
 /**

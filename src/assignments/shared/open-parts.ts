@@ -2,8 +2,8 @@
  * Finds the open parts of an answer: the fields and elements of its result that are still `todo()`.
  * An open part counts as a wrong one, so it earns nothing, and the other parts keep their credit.
  */
-import { type Fields, isRecord } from '../../util/argument-checks.js';
-import { formatList } from '../../util/format-text.js';
+import { type Fields, isRecord } from '../../util/arguments/argument-checks.js';
+import { formatList } from '../../util/text/format-text.js';
 import { type Finding, ignoreRejection, NOT_STARTED, NotStarted, passes } from './feedback.js';
 import { extendHeadline } from './message-parts.js';
 import { withStandIns } from './stand-ins.js';

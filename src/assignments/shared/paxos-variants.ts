@@ -6,7 +6,7 @@ import { type System, system } from '../../model/system.js';
 import type { Value } from '../../model/values/value.js';
 import { scriptedRun } from '../../play/scripted-run.js';
 import { type Accepted, Begin, Collect, type PaxosMessage } from '../../protocols/paxos/paxos.js';
-import { formatList } from '../../util/format-text.js';
+import { formatList } from '../../util/text/format-text.js';
 import { AnswerError, describeResult, type Finding, requireFunction } from './feedback.js';
 
 /** Selects the value to propose from the reported proposals, which are in order of arrival. */

@@ -1,4 +1,4 @@
-import { formatValue } from '../../util/argument-checks.js';
+import { formatValue } from '../../util/arguments/argument-checks.js';
 import { catchFinding, type Finding, type Task } from './feedback.js';
 import { createRandom, getGradedStudent } from './per-student-questions.js';
 

@@ -1,5 +1,5 @@
-import { createStream, drawFrom, trialStreams } from '../../engines/simulate/random-streams.js';
-import { invalidArgument } from '../../util/argument-checks.js';
+import { createStream, drawFrom, trialStreams } from '../../engines/state-space/random-streams.js';
+import { invalidArgument } from '../../util/arguments/argument-checks.js';
 
 /** The student whose answer the grader is checking. */
 export interface GradedStudent {

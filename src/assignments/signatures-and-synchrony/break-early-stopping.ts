@@ -2,7 +2,7 @@ import { type Run, run } from '../../engines/simulate/run.js';
 import { machine } from '../../model/machine/machine.js';
 import type { AnyRole } from '../../model/role.js';
 import { system } from '../../model/system.js';
-import { formatValue } from '../../util/argument-checks.js';
+import { formatValue } from '../../util/arguments/argument-checks.js';
 import { assignment } from '../authoring/assignment.js';
 import { AnswerError, type Finding, requireFunction } from '../shared/feedback.js';
 

@@ -1,6 +1,6 @@
 /** OM(2) as a function of the traitors' choices, for the assignments that students work out by hand. */
 
-import { listNodes } from '../../util/collections.js';
+import { listNodes } from '../../util/algorithms/collections.js';
 
 export type Path = readonly number[];
 

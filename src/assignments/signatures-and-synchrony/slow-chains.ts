@@ -1,5 +1,5 @@
 import { formatQuantity } from '../../figures/core/format-text.js';
-import { listNodes } from '../../util/collections.js';
+import { listNodes } from '../../util/algorithms/collections.js';
 import { assignment } from '../authoring/assignment.js';
 import { callAnswer, type Finding, formatCall, requireFunction, wrongResult } from '../shared/feedback.js';
 

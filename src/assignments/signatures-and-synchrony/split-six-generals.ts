@@ -1,4 +1,4 @@
-import { listNodes } from '../../util/collections.js';
+import { listNodes } from '../../util/algorithms/collections.js';
 import { assignment } from '../authoring/assignment.js';
 import { AnswerError, type Finding, requireFields, requireFunction, wrongField } from '../shared/feedback.js';
 import { formatItems } from '../shared/message-parts.js';

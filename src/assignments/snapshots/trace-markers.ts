@@ -5,8 +5,8 @@ import { system } from '../../model/system.js';
 import { type Account, bank, type ScheduledTransfer, type Transfer } from '../../protocols/snapshots/bank.js';
 import { snapshotting } from '../../protocols/snapshots/chandy-lamport.js';
 import { topology } from '../../protocols/topology.js';
-import { formatValue, isRecord } from '../../util/argument-checks.js';
-import { formatList } from '../../util/format-text.js';
+import { formatValue, isRecord } from '../../util/arguments/argument-checks.js';
+import { formatList } from '../../util/text/format-text.js';
 import { assignment } from '../authoring/assignment.js';
 import {
   AnswerError,

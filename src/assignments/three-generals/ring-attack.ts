@@ -2,7 +2,7 @@ import { run } from '../../engines/simulate/run.js';
 import { machine } from '../../model/machine/machine.js';
 import { system } from '../../model/system.js';
 import type { Bit } from '../../protocols/consensus/naive-protocols.js';
-import { listNodes } from '../../util/collections.js';
+import { listNodes } from '../../util/algorithms/collections.js';
 import { assignment } from '../authoring/assignment.js';
 import { type Finding, requireFields, requireFunction, wrongField } from '../shared/feedback.js';
 

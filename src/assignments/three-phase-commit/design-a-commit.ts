@@ -1,12 +1,12 @@
-import { poseRoundProblem, tolerance } from '../../engines/attacks/tolerance.js';
-import type { ToleranceRow } from '../../engines/attacks/tolerance-rows.js';
 import { run as simulate } from '../../engines/simulate/run.js';
 import { always, consistency, decisionsIn, termination } from '../../engines/state-space/properties.js';
+import { poseRoundProblem, tolerance } from '../../engines/tolerance/tolerance.js';
+import type { ToleranceRow } from '../../engines/tolerance/tolerance-rows.js';
 import { findRoundProtocol, type RoundState } from '../../model/in-rounds.js';
 import { type AnyRole, checkRole } from '../../model/role.js';
 import { isSystem, type System, system } from '../../model/system.js';
-import { listNodes } from '../../util/collections.js';
-import { formatList } from '../../util/format-text.js';
+import { listNodes } from '../../util/algorithms/collections.js';
+import { formatList } from '../../util/text/format-text.js';
 import { assignment } from '../authoring/assignment.js';
 import { AnswerError, type Finding, requireFunction } from '../shared/feedback.js';
 import { attackFurtherSizes, type FurtherSize } from '../shared/further-sizes.js';

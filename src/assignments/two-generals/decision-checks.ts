@@ -1,7 +1,7 @@
 import type { Run } from '../../engines/simulate/run.js';
 import type { End } from '../../model/system.js';
 import { A, B } from '../../protocols/two-generals.js';
-import { formatValue } from '../../util/argument-checks.js';
+import { formatValue } from '../../util/arguments/argument-checks.js';
 import type { Finding } from '../shared/feedback.js';
 
 export const NAMES = ['General A', 'General B'];

@@ -1,7 +1,7 @@
 import type { Run } from '../../engines/simulate/run.js';
 import { type Context, machine } from '../../model/machine/machine.js';
 import { system } from '../../model/system.js';
-import { isRecord } from '../../util/argument-checks.js';
+import { isRecord } from '../../util/arguments/argument-checks.js';
 import { assignment } from '../authoring/assignment.js';
 import {
   AnswerError,

@@ -1,4 +1,4 @@
-import { isThenable } from '../../util/user-values.js';
+import { isThenable } from '../../util/arguments/user-values.js';
 import { assignment } from '../authoring/assignment.js';
 import { describeResult, type Finding, ignoreRejection, requireFunction } from '../shared/feedback.js';
 

@@ -2,7 +2,7 @@ import { always, eventually } from '../../engines/state-space/properties.js';
 import { machine } from '../../model/machine/machine.js';
 import type { AnyRole } from '../../model/role.js';
 import { type System, system } from '../../model/system.js';
-import { isRecord } from '../../util/argument-checks.js';
+import { isRecord } from '../../util/arguments/argument-checks.js';
 import { assignment } from '../authoring/assignment.js';
 import { verify } from '../authoring/verify.js';
 import type { Finding } from '../shared/feedback.js';

@@ -10,8 +10,8 @@ import { isFileSource, resolveSource } from '../../loader/load-protocol.node.js'
 import { checkRole } from '../../model/role.js';
 import { isSystem, system } from '../../model/system.js';
 import { explain } from '../../notebook/explain-run.js';
-import { formatValue } from '../../util/argument-checks.js';
-import { ArgumentError, ProtocolError } from '../../util/errors.js';
+import { formatValue } from '../../util/arguments/argument-checks.js';
+import { ArgumentError, ProtocolError } from '../../util/arguments/errors.js';
 import { CommandError, EXIT_INCOMPLETE } from '../command-error.js';
 import { isolateUserFile } from '../load-target.js';
 import { formatUserError } from '../locate-user-error.js';

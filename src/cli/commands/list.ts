@@ -3,7 +3,7 @@ import { styleText } from 'node:util';
 import type { Command } from 'commander';
 import type { Experiment } from '../../experiments/define-experiment.js';
 import { experiments } from '../../experiments/registry.js';
-import { alignColumns } from '../../util/format-text.js';
+import { alignColumns } from '../../util/text/format-text.js';
 import { describeRange } from '../parameter-flags.js';
 
 export function addList(program: Command): void {

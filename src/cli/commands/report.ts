@@ -4,9 +4,9 @@ import { basename, dirname, extname, isAbsolute, join, relative, resolve, sep } 
 import { stderr, stdout } from 'node:process';
 import type { Command } from 'commander';
 import { listOutdatedCells } from '../../prerequisites/stored-outputs.js';
-import { ensureWritable, writeFileAtomically } from '../../util/atomic-write.node.js';
-import { ArgumentError } from '../../util/errors.js';
-import { VERSION } from '../../util/version.js';
+import { ArgumentError } from '../../util/arguments/errors.js';
+import { ensureWritable, writeFileAtomically } from '../../util/files/atomic-write.node.js';
+import { VERSION } from '../../util/package/version.js';
 import { drawMissingPicture } from '../../widgets/missing-pictures.js';
 import { CommandError } from '../command-error.js';
 import { loadTypesetter } from '../load-typesetter.js';

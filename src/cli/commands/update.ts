@@ -3,7 +3,7 @@ import { stdout } from 'node:process';
 import { fileURLToPath } from 'node:url';
 import type { Command } from 'commander';
 import { type FolderOptions, updateFolder } from '../../updates/update-folder.node.js';
-import { ArgumentError } from '../../util/errors.js';
+import { ArgumentError } from '../../util/arguments/errors.js';
 import { CommandError } from '../command-error.js';
 
 export function addUpdate(program: Command): void {

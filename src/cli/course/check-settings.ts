@@ -2,7 +2,7 @@ import { readCourseChecks } from '../../grading/course-checks.node.js';
 import { readCourseSettings } from '../../grading/settings/course-settings.node.js';
 import { resolveNotebookNames } from '../../grading/settings/notebook-names.js';
 import { readCourseHandouts } from '../../grading/submissions/handouts.node.js';
-import { distinct } from '../../util/collections.js';
+import { distinct } from '../../util/algorithms/collections.js';
 
 /**
  * Refuses the settings that grading would refuse, while there is still time to correct a deadline.

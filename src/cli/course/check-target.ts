@@ -9,10 +9,10 @@ import { fingerprintCell } from '../../jupyter/cell-fingerprint.js';
 import { getSource, type Notebook } from '../../jupyter/notebook.js';
 import { tryParseNotebook } from '../../jupyter/parse-ipynb.js';
 import { getReleasedCells, readStamp } from '../../jupyter/stamp-format.js';
-import { decodeLeniently } from '../../util/decode-text.js';
-import { ArgumentError } from '../../util/errors.js';
-import { isSameFile, isWithin } from '../../util/same-file.node.js';
-import { quoteForShell } from '../../util/shell-quote.node.js';
+import { ArgumentError } from '../../util/arguments/errors.js';
+import { isSameFile, isWithin } from '../../util/files/same-file.node.js';
+import { decodeLeniently } from '../../util/text/decode-text.js';
+import { quoteForShell } from '../../util/text/shell-quote.node.js';
 
 /** The folders of a course that no student may see. */
 const PRIVATE_FOLDERS = [

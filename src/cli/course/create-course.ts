@@ -11,8 +11,8 @@ import { findLocalZone } from '../../grading/settings/course-settings.node.js';
 import { createStudentCopy } from '../../grading/student-copy.js';
 import type { Notebook } from '../../jupyter/notebook.js';
 import { stampRelease } from '../../updates/release-stamp.js';
-import { writeFileAtomically } from '../../util/atomic-write.node.js';
-import { ArgumentError } from '../../util/errors.js';
+import { ArgumentError } from '../../util/arguments/errors.js';
+import { writeFileAtomically } from '../../util/files/atomic-write.node.js';
 import { readNotebook } from '../notebook-runner.js';
 import { checkDistinctNames, listNotebooks, noAssignments } from './list-notebooks.js';
 

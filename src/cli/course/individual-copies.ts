@@ -19,9 +19,9 @@ import type { Homework } from '../../grading/settings/homework-settings.node.js'
 import { readRoster } from '../../grading/submissions/roster.node.js';
 import type { RosterEntry } from '../../grading/submissions/roster-entries.js';
 import type { Notebook } from '../../jupyter/notebook.js';
-import { groupBy } from '../../util/collections.js';
-import { ArgumentError } from '../../util/errors.js';
-import { formatList } from '../../util/format-text.js';
+import { groupBy } from '../../util/algorithms/collections.js';
+import { ArgumentError } from '../../util/arguments/errors.js';
+import { formatList } from '../../util/text/format-text.js';
 import { createProgressLine } from '../progress-line.js';
 import type { Copies } from './write-release.js';
 

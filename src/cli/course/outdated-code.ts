@@ -6,7 +6,7 @@ import { stderr } from 'node:process';
 import { findLastOutdatedCell } from '../../grading/release/find-edits.node.js';
 import type { Files } from '../../grading/release/handout-files.node.js';
 import { type Notebook, serializeNotebook } from '../../jupyter/notebook.js';
-import { writeFileAtomically } from '../../util/atomic-write.node.js';
+import { writeFileAtomically } from '../../util/files/atomic-write.node.js';
 import { CommandError } from '../command-error.js';
 import { executeNotebook } from '../notebook-runner.js';
 

@@ -19,9 +19,9 @@ import { verifyRelease } from '../../grading/release/verify-release.node.js';
 import { type Homework, readHomework } from '../../grading/settings/homework-settings.node.js';
 import type { Notebook } from '../../jupyter/notebook.js';
 import { stampRelease } from '../../updates/release-stamp.js';
-import { ArgumentError } from '../../util/errors.js';
-import { ignoreInClone, ignoreInGit } from '../../util/ignore-in-git.node.js';
-import { isSameFile, isWithin } from '../../util/same-file.node.js';
+import { ArgumentError } from '../../util/arguments/errors.js';
+import { ignoreInClone, ignoreInGit } from '../../util/files/ignore-in-git.node.js';
+import { isSameFile, isWithin } from '../../util/files/same-file.node.js';
 import { readNotebook } from '../notebook-runner.js';
 import { checkSettings } from './check-settings.js';
 import {

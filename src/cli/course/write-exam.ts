@@ -13,11 +13,11 @@ import { type IssuedCopy, readIssuedCopies } from '../../grading/individual/issu
 import { listRecipients, type Recipient } from '../../grading/individual/recipients.node.js';
 import { getNotebookName } from '../../grading/release/create-release.node.js';
 import { checkIssueName, readHomework } from '../../grading/settings/homework-settings.node.js';
-import { checkChoice, checkInteger } from '../../util/argument-checks.js';
-import { ensureWritable, writeFileAtomically } from '../../util/atomic-write.node.js';
-import { ArgumentError } from '../../util/errors.js';
-import { ignoreInGit } from '../../util/ignore-in-git.node.js';
-import { isWithin } from '../../util/same-file.node.js';
+import { checkChoice, checkInteger } from '../../util/arguments/argument-checks.js';
+import { ArgumentError } from '../../util/arguments/errors.js';
+import { ensureWritable, writeFileAtomically } from '../../util/files/atomic-write.node.js';
+import { ignoreInGit } from '../../util/files/ignore-in-git.node.js';
+import { isWithin } from '../../util/files/same-file.node.js';
 import { loadTypesetter } from '../load-typesetter.js';
 import { parseNumber } from '../parameter-flags.js';
 import { createProgressLine } from '../progress-line.js';

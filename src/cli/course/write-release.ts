@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { stdout } from 'node:process';
 import { formatQuantity } from '../../figures/core/format-text.js';
 import { type Notebook, serializeNotebook } from '../../jupyter/notebook.js';
-import { writeFileAtomically } from '../../util/atomic-write.node.js';
+import { writeFileAtomically } from '../../util/files/atomic-write.node.js';
 import { CommandError } from '../command-error.js';
 
 /** Stamped student copies and the files that go with them, by path. */

@@ -1,8 +1,8 @@
 import { stdout } from 'node:process';
 import { Worker } from 'node:worker_threads';
 import { deserializeError } from '../../parallel/serialize-error.js';
-import { limitThreadReservation } from '../../util/address-space.js';
-import { countStartableThreads } from '../../util/worker-count.js';
+import { limitThreadReservation } from '../../util/resources/address-space.js';
+import { countStartableThreads } from '../../util/resources/worker-count.js';
 import { CommandError, EXIT_INCOMPLETE } from '../command-error.js';
 import { getExitCode } from '../interrupt-signal.js';
 import type { Target } from '../load-target.js';

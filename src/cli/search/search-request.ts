@@ -12,7 +12,7 @@ import {
 import { locateLine } from '../../loader/format-file-location.node.js';
 import { loadProtocol } from '../../loader/load-protocol.node.js';
 import type { System } from '../../model/system.js';
-import { ArgumentError } from '../../util/errors.js';
+import { ArgumentError } from '../../util/arguments/errors.js';
 import type { Flags } from '../parameter-flags.js';
 
 /** A search as the command line describes it. It is plain data, so that it can be sent to a thread. */

@@ -1,6 +1,6 @@
 import { parentPort, workerData } from 'node:worker_threads';
 import { type SerializedError, serializeError } from '../../parallel/serialize-error.js';
-import { keepSourcesWrapped } from '../../util/nondeterminism.js';
+import { keepSourcesWrapped } from '../../util/side-effects/nondeterminism.js';
 import { runSearch } from './run-search.js';
 import type { SearchOutput, SearchProgress, SearchRequest } from './search-request.js';
 

@@ -1,7 +1,7 @@
 import { deepEqual } from '../../model/values/value.js';
-import { runMuted, silenceHandlers } from '../../util/mute-console.js';
-import { chooseWorkerCount, MAX_UNREQUESTED_THREADS } from '../../util/worker-count.js';
-import { tryInNode } from '../try-in-node.js';
+import { chooseWorkerCount, MAX_UNREQUESTED_THREADS } from '../../util/resources/worker-count.js';
+import { runMuted, silenceHandlers } from '../../util/side-effects/mute-console.js';
+import { tryInNode } from '../closures/try-in-node.js';
 import { loadWorkerPool } from './load-worker-pool.js';
 import type { WorkerPool } from './worker-pool.node.js';
 

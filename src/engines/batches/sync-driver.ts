@@ -1,7 +1,8 @@
 /** Drives the batch planner for `sample`, `sweep` and `measure`. The calling thread simulates too, and never waits for a worker. */
-import { checkInteger } from '../../util/argument-checks.js';
-import { drain } from '../../util/drain-generator.js';
-import { MAX_WORKERS } from '../../util/worker-count.js';
+
+import { drain } from '../../util/algorithms/drain-generator.js';
+import { checkInteger } from '../../util/arguments/argument-checks.js';
+import { MAX_WORKERS } from '../../util/resources/worker-count.js';
 import { type Batch, BatchPlanner, type TrialRange } from './batch-planner.js';
 import { loadWorkerPool } from './load-worker-pool.js';
 import {

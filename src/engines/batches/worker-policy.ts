@@ -4,11 +4,11 @@
  */
 
 import { areHistogramsEqual } from '../../stats/histogram.js';
-import { runMuted } from '../../util/mute-console.js';
-import type { WorkerCount } from '../../util/worker-count.js';
+import type { WorkerCount } from '../../util/resources/worker-count.js';
+import { runMuted } from '../../util/side-effects/mute-console.js';
+import { SerializationError } from '../closures/serialization-error.js';
 import type { Counts } from '../simulate/count-outcomes.js';
 import type { TrialRange } from './batch-planner.js';
-import { SerializationError } from './serializer/serialization-error.js';
 
 export interface JobResult<Result> {
   readonly result: Result;

@@ -1,10 +1,14 @@
 import { MessageChannel, type MessagePort, receiveMessageOnPort, Worker } from 'node:worker_threads';
-import { limitThreadReservation } from '../../util/address-space.js';
-import { chooseWorkerCount, countStartableThreads, type WorkerCount } from '../../util/worker-count.js';
+import { limitThreadReservation } from '../../util/resources/address-space.js';
+import {
+  chooseWorkerCount,
+  countStartableThreads,
+  type WorkerCount,
+} from '../../util/resources/worker-count.js';
+import { type SerializedClosure, serializeClosure } from '../closures/closure-serializer.node.js';
+import { listWorkerNames } from '../closures/library-names.node.js';
+import { SerializationError } from '../closures/serialization-error.js';
 import type { TrialRange } from './batch-planner.js';
-import { type SerializedClosure, serializeClosure } from './serializer/closure-serializer.node.js';
-import { listWorkerNames } from './serializer/library-names.node.js';
-import { SerializationError } from './serializer/serialization-error.js';
 import { workerExecArgv } from './worker-exec-argv.node.js';
 
 /** Worker threads that process batches. No method blocks. */

@@ -2,8 +2,8 @@
 import { Console } from 'node:console';
 import { Writable } from 'node:stream';
 import { workerData } from 'node:worker_threads';
-import { formatThrown } from '../../util/user-values.js';
-import { importProgram } from './serializer/library-modules.js';
+import { formatThrown } from '../../util/arguments/user-values.js';
+import { importProgram } from '../closures/library-modules.js';
 import type { Reply, Request, ThreadSetup } from './worker-pool.node.js';
 
 const { port, sent, idleMs } = workerData as ThreadSetup;

@@ -1,4 +1,4 @@
-import { checkFunction, checkInteger } from '../../util/argument-checks.js';
+import { checkFunction, checkInteger } from '../../util/arguments/argument-checks.js';
 import type { Behaviour } from '../state-space/local-transitions.js';
 import { evaluateOnLocals, type Predicate, type Property } from '../state-space/properties.js';
 import { countCopies, type GlobalState } from '../state-space/successors.js';

@@ -1,4 +1,4 @@
-import { checkHeapCanGrow } from '../../util/address-space.js';
+import { checkHeapCanGrow } from '../../util/resources/address-space.js';
 import { type FairEdge, findFairCycle } from '../state-space/fair-cycles.js';
 import { type FaultRules, needsUnsentMessages } from '../state-space/fault-rules.js';
 import type { Behaviour, PendingEvent } from '../state-space/local-transitions.js';

@@ -1,6 +1,6 @@
 import type { System } from '../../model/system.js';
+import { violatedProperties } from '../results/result-provenance.js';
 import type { Run } from '../results/run-record.js';
-import { violatedProperties } from '../simulate/result-provenance.js';
 import { decodeMove, type Move } from '../state-space/moves.js';
 import type { Property } from '../state-space/properties.js';
 import { replay } from '../state-space/replay.js';

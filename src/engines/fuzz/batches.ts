@@ -1,5 +1,5 @@
-import { drain } from '../../util/drain-generator.js';
-import { silenceHandlers } from '../../util/mute-console.js';
+import { drain } from '../../util/algorithms/drain-generator.js';
+import { silenceHandlers } from '../../util/side-effects/mute-console.js';
 import type { Problem } from './options.js';
 import { type Paced, Pacer } from './pacer.js';
 import { type Notice, type Runner, UntimedRunner } from './runner.js';

@@ -1,12 +1,12 @@
 import type { System } from '../../model/system.js';
-import { ArgumentError, ProtocolError } from '../../util/errors.js';
-import { formatList } from '../../util/format-text.js';
-import { runMuted } from '../../util/mute-console.js';
+import { ArgumentError, ProtocolError } from '../../util/arguments/errors.js';
+import { runMuted } from '../../util/side-effects/mute-console.js';
+import { formatList } from '../../util/text/format-text.js';
 import { replaceMessage } from '../results/failed-run.js';
+import { violatedProperties } from '../results/result-provenance.js';
 import type { Run } from '../results/run-record.js';
 import { createErrorGoal, createStateGoal, type Goal, memoizeProperty } from '../shrink/goals.js';
 import { Shrinker, TraceFollower, toTrace } from '../shrink/shrink.js';
-import { violatedProperties } from '../simulate/result-provenance.js';
 import { addTrace } from '../state-space/error-trace.js';
 import { type Execution, type TracedMove, toMoves } from '../state-space/execution.js';
 import { initialLocals } from '../state-space/initial-local-states.js';

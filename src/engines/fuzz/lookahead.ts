@@ -1,5 +1,5 @@
 import { deepEqual } from '../../model/values/value.js';
-import { drain } from '../../util/drain-generator.js';
+import { drain } from '../../util/algorithms/drain-generator.js';
 import { loadWorkerPool } from '../batches/load-worker-pool.js';
 import { createMismatch, type FallbackPolicy, WorkerAudit } from '../batches/worker-policy.js';
 import type { WorkerPool } from '../batches/worker-pool.node.js';

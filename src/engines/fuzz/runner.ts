@@ -1,6 +1,6 @@
 import type { System } from '../../model/system.js';
-import { drain } from '../../util/drain-generator.js';
-import { runMuted, silenceHandlers } from '../../util/mute-console.js';
+import { drain } from '../../util/algorithms/drain-generator.js';
+import { runMuted, silenceHandlers } from '../../util/side-effects/mute-console.js';
 import { callPredicate } from '../results/end-state.js';
 import { isUserError, type UserError } from '../shrink/goals.js';
 import type { Execution, TracedMove } from '../state-space/execution.js';

@@ -3,7 +3,7 @@ import { mergeNeeds } from '../../model/network-requirements.js';
 import { type AnyRole, normalizeStep, type Step, wrapRecover } from '../../model/role.js';
 import { getSelf } from '../../model/step/bound-handler.js';
 import type { System } from '../../model/system.js';
-import { ArgumentError } from '../../util/errors.js';
+import { ArgumentError } from '../../util/arguments/errors.js';
 
 /** A handler of any kind. */
 export type Handler = (...given: unknown[]) => Step<unknown, unknown>;

@@ -8,10 +8,10 @@ import {
   checkNumber,
   checkOptionNames,
   formatValue,
-} from '../../util/argument-checks.js';
-import { ArgumentError } from '../../util/errors.js';
+} from '../../util/arguments/argument-checks.js';
+import { ArgumentError } from '../../util/arguments/errors.js';
+import { listStartedClients } from '../results/client-state.js';
 import { type Run, requireRun, type Writable } from '../results/run-record.js';
-import { listStartedClients } from './client-state.js';
 
 /** An operation in a history: the calling node, the request, the answer, and their times. */
 export interface TimedCall<Operation = Value> extends Omit<Call<Operation>, 'done'> {

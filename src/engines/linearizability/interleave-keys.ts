@@ -1,4 +1,4 @@
-import { groupBy } from '../../util/collections.js';
+import { groupBy } from '../../util/algorithms/collections.js';
 import { precedesInTie, type TimedCall } from './history.js';
 import type { Constraint, OrderSearch } from './order-search.js';
 import type { Keyed } from './per-key.js';

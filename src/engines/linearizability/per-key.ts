@@ -1,7 +1,7 @@
 import { checkSequentialObject, type SequentialObject } from '../../model/sequential-object.js';
 import { canonicalJson, checkPlainValue, type Value } from '../../model/values/value.js';
-import { checkFunction, formatValue } from '../../util/argument-checks.js';
-import { ArgumentError } from '../../util/errors.js';
+import { checkFunction, formatValue } from '../../util/arguments/argument-checks.js';
+import { ArgumentError } from '../../util/arguments/errors.js';
 
 /** The parts of an object made by {@link perKey}. */
 export interface Keyed {

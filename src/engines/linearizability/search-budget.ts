@@ -1,5 +1,5 @@
-import { MB, measureFreeAddressSpace } from '../../util/address-space.js';
-import { ArgumentError } from '../../util/errors.js';
+import { ArgumentError } from '../../util/arguments/errors.js';
+import { MB, measureFreeAddressSpace } from '../../util/resources/address-space.js';
 
 /** Thrown when a search reaches a limit without a verdict. */
 export class SearchLimitError extends ArgumentError {

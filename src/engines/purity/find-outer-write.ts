@@ -2,10 +2,10 @@
 
 import { listUserHandlers } from '../../model/role.js';
 import type { System } from '../../model/system.js';
-import { getEngineCall } from '../../util/mute-console.js';
-import { keepPerCell, printWarning } from '../../util/warn-in-cell.js';
-import { experimentCalls, specifications } from '../specification.js';
-import { tryInNode } from '../try-in-node.js';
+import { keepPerCell, printWarning } from '../../util/cells/warn-in-cell.js';
+import { getEngineCall } from '../../util/side-effects/mute-console.js';
+import { experimentCalls, specifications } from '../built-ins/specification.js';
+import { tryInNode } from '../closures/try-in-node.js';
 
 /** Returns the warning about a handler that changes an outer variable, if there is one. */
 export const findOuterWrite = (system: System): string | null =>

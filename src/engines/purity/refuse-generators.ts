@@ -6,10 +6,10 @@
 import { type AnyRole, listUserHandlers, type NamedHandler } from '../../model/role.js';
 import { describeNondeterminism } from '../../model/step/handler-mistakes.js';
 import type { System } from '../../model/system.js';
-import { ProtocolError } from '../../util/errors.js';
-import { runMuted } from '../../util/mute-console.js';
-import { type NodeModules, tryInNode } from '../try-in-node.js';
-import type { CapturedFunctions } from './captured-functions.node.js';
+import { ProtocolError } from '../../util/arguments/errors.js';
+import { runMuted } from '../../util/side-effects/mute-console.js';
+import type { CapturedFunctions } from '../closures/captured-functions.node.js';
+import { type NodeModules, tryInNode } from '../closures/try-in-node.js';
 
 /**
  * A sweep or a check builds many systems from the same code, and inspecting each would take longer than running it. So the

@@ -8,11 +8,11 @@ import type { NodeEvent } from '../../model/event.js';
 import { listUserHandlers, type NamedHandler } from '../../model/role.js';
 import { localStep, UNSTARTED } from '../../model/step/local-step.js';
 import type { System } from '../../model/system.js';
-import { ProtocolError } from '../../util/errors.js';
-import { runMuted } from '../../util/mute-console.js';
-import { keepPerCell } from '../../util/warn-in-cell.js';
-import { getCheckAuthor } from '../question/check-scope.js';
-import { tryInNode } from '../try-in-node.js';
+import { ProtocolError } from '../../util/arguments/errors.js';
+import { keepPerCell } from '../../util/cells/warn-in-cell.js';
+import { runMuted } from '../../util/side-effects/mute-console.js';
+import { tryInNode } from '../closures/try-in-node.js';
+import { getCheckAuthor } from '../faults/check-scope.js';
 import { MAX_INSPECTIONS, mapHandlersBySource } from './find-outer-write.js';
 
 const MAX_STEPS = 200;

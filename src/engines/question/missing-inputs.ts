@@ -2,14 +2,19 @@
 
 import type { End, System } from '../../model/system.js';
 import type { Value } from '../../model/values/value.js';
-import { ArgumentError } from '../../util/errors.js';
-import { BITS } from '../attacks/restore-protocol.js';
-import { doubtInputReaders, hasPlaceholders, TOSSED_INPUTS, tossesInputs } from '../changed-copies.js';
-import { listInputValues } from '../fuzz/timed/inputs.js';
+import { ArgumentError } from '../../util/arguments/errors.js';
+import {
+  doubtInputReaders,
+  hasPlaceholders,
+  TOSSED_INPUTS,
+  tossesInputs,
+} from '../built-ins/changed-copies.js';
+import { getCheckAuthor } from '../faults/check-scope.js';
+import { findLoyalRole } from '../faults/loyal-roles.js';
 import type { ProbeLimits } from '../simulate/check-setup.js';
-import { findLoyalRole } from '../state-space/loyal-roles.js';
 import type { Property } from '../state-space/properties.js';
-import { getCheckAuthor } from './check-scope.js';
+import { BITS } from '../state-space/restore-protocol.js';
+import { listInputValues } from './input-values.js';
 import { readsInputs, varyInputs } from './inputs.js';
 import type { Gap } from './refusal.js';
 import { isOwnProtocol } from './undecided-nodes.js';

@@ -1,10 +1,10 @@
 /* Refuses a call that lacks something. One error names all that it lacks, and ends with the completed call. */
 
-import { isRecord } from '../../util/argument-checks.js';
-import { QuestionError } from '../../util/errors.js';
-import { formatList, quoteString } from '../../util/format-text.js';
+import { isRecord } from '../../util/arguments/argument-checks.js';
+import { QuestionError } from '../../util/arguments/errors.js';
+import { formatList, quoteString } from '../../util/text/format-text.js';
+import { getCheckAuthor } from '../faults/check-scope.js';
 import { BUILT_IN_PROPERTIES, type Property } from '../state-space/properties.js';
-import { getCheckAuthor } from './check-scope.js';
 
 /** Source text, which a completed call shows as it is. */
 export class Code {

@@ -2,14 +2,14 @@
 
 import { checkSystem, isSystem, type System } from '../../model/system.js';
 import type { Value } from '../../model/values/value.js';
-import { isRecord } from '../../util/argument-checks.js';
-import { formatList } from '../../util/format-text.js';
+import { isRecord } from '../../util/arguments/argument-checks.js';
+import { formatList } from '../../util/text/format-text.js';
+import { findLoyalRole } from '../faults/loyal-roles.js';
 import type { FuzzOptions } from '../fuzz/options.js';
-import { fillInputs, listInputValues } from '../fuzz/timed/inputs.js';
 import { refuseGenerators } from '../purity/refuse-generators.js';
-import { findOwnFaults, type OwnFaults } from '../search-budget.js';
-import { findLoyalRole } from '../state-space/loyal-roles.js';
 import { checkProperties } from '../state-space/properties.js';
+import { findOwnFaults, type OwnFaults } from '../state-space/search-budget.js';
+import { fillInputs, listInputValues } from './input-values.js';
 import { askForValues, findMissingInputs, hidePlaceholders, type MissingInputs } from './missing-inputs.js';
 import { formatSource, type Gap, refuseGaps } from './refusal.js';
 import { findUndecidedNodes } from './undecided-nodes.js';

@@ -6,16 +6,16 @@
 import { constant, createNetwork, type Delay, exponential, getTypicalDelay } from '../../model/network.js';
 import type { System } from '../../model/system.js';
 import type { Value } from '../../model/values/value.js';
-import { listNodes } from '../../util/collections.js';
-import { formatList } from '../../util/format-text.js';
-import { findOriginal, hasNewRole } from '../changed-copies.js';
-import { fillInputs } from '../fuzz/timed/inputs.js';
+import { listNodes } from '../../util/algorithms/collections.js';
+import { formatList } from '../../util/text/format-text.js';
+import { findOriginal, hasNewRole } from '../built-ins/changed-copies.js';
+import { getCheckAuthor } from '../faults/check-scope.js';
+import { listStoppingNodes } from '../faults/faulty-nodes.js';
 import type { Run } from '../results/run-record.js';
 import { type ProbeLimits, probe } from '../simulate/check-setup.js';
 import { consistency, type Property, termination, totality } from '../state-space/properties.js';
-import { getCheckAuthor } from './check-scope.js';
 import { broadcastAgreement, findSender, isTrueOf } from './criterion.js';
-import { listStoppingNodes } from './faulty-nodes.js';
+import { fillInputs } from './input-values.js';
 import { Code, type Gap } from './refusal.js';
 
 /** Whether the user has written the system's roles. */

@@ -1,9 +1,9 @@
 /* Connects the error of a handler or a predicate with the run that led to it. */
 
 import { getFailedCalls } from '../../model/step/local-step.js';
-import { ProtocolError } from '../../util/errors.js';
-import { markAsCache } from '../../util/memoize.js';
-import { attachDisplay } from '../../util/result-display.js';
+import { markAsCache } from '../../util/algorithms/memoize.js';
+import { ProtocolError } from '../../util/arguments/errors.js';
+import { attachDisplay } from '../../util/cells/result-display.js';
 import { formatLoneStep, formatSteps, listSteps } from './list-steps.js';
 import { type Run, type RunEvent, toRunEvent } from './run-record.js';
 

@@ -1,9 +1,9 @@
 /* Lists the steps of a run briefly, with what they printed, for error messages and feedback. */
 
 import type { Value } from '../../model/values/value.js';
-import { listNodes } from '../../util/collections.js';
-import { escapeControls, formatPrinted } from '../../util/format-printed.js';
-import { listStartedClients } from '../linearizability/client-state.js';
+import { listNodes } from '../../util/algorithms/collections.js';
+import { escapeControls, formatPrinted } from '../../util/text/format-printed.js';
+import { listStartedClients } from './client-state.js';
 import type { Run, RunEvent, RunMessage } from './run-record.js';
 
 export interface ListedStep {

@@ -1,4 +1,4 @@
-import { ArgumentError, ProtocolError } from '../../util/errors.js';
+import { ArgumentError, ProtocolError } from '../../util/arguments/errors.js';
 import type { Execution } from '../state-space/execution.js';
 import { evaluatePredicate, type Property } from '../state-space/properties.js';
 

@@ -1,6 +1,6 @@
 import { isPossibleFace, type Toss } from '../../model/event.js';
 import { deepEqual } from '../../model/values/value.js';
-import { runMuted } from '../../util/mute-console.js';
+import { runMuted } from '../../util/side-effects/mute-console.js';
 import { type Driver, Execution, type Pending, type TracedMove } from '../state-space/execution.js';
 import type { Move } from '../state-space/moves.js';
 import { Random } from '../state-space/random.js';

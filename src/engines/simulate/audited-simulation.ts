@@ -5,9 +5,9 @@
 import { listSystemMachines, type SystemMachines } from '../../model/fast-paths/plain-machines.js';
 import type { System } from '../../model/system.js';
 import { deepEqual } from '../../model/values/value.js';
+import { createStream, type StreamState } from '../state-space/random-streams.js';
 import { AuditHistory, Auditor, copyCounts, summarizeTrial } from './auditor.js';
 import { type Attempt, InPlaceRunner, listConstants, type SimulateTrial } from './in-place-runner.js';
-import { createStream, type StreamState } from './random-streams.js';
 import { Simulation, type SimulationOptions } from './simulation.js';
 import type { StepCache } from './step-cache.js';
 

@@ -6,11 +6,11 @@
 import type { NodeEvent } from '../../model/event.js';
 import { countSendsBeforeDecision, type Local, localStep } from '../../model/step/local-step.js';
 import { deepEqual, type Value } from '../../model/values/value.js';
-import { runMuted } from '../../util/mute-console.js';
+import { runMuted } from '../../util/side-effects/mute-console.js';
 import type { Run, RunEvent, Writable } from '../results/run-record.js';
 import { typeOf } from '../state-space/handler-activity.js';
+import type { StreamState } from '../state-space/random-streams.js';
 import { NO_TICKET } from './event-queue.js';
-import type { StreamState } from './random-streams.js';
 import type { SimulationFactory } from './run.js';
 import { Simulation, type TrialObserver } from './simulation.js';
 import { isSend } from './step-cache.js';

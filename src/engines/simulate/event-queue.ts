@@ -1,4 +1,4 @@
-import { MemoryError } from '../../util/heap.js';
+import { MemoryError } from '../../util/resources/heap.js';
 
 /** Stands for an event that is not in the queue. Tickets begin at 1. */
 export const NO_TICKET = 0;

@@ -1,8 +1,8 @@
 /* A user's function builds each system of a sweep, and may forget a fault that the call names. The figure would still state it. */
 import type { Parameters, System } from '../../model/system.js';
-import { ArgumentError } from '../../util/errors.js';
-import { findBuilder } from '../changed-copies.js';
-import { losesOnlyMarkers } from '../specification.js';
+import { ArgumentError } from '../../util/arguments/errors.js';
+import { findBuilder } from '../built-ins/changed-copies.js';
+import { losesOnlyMarkers } from '../built-ins/specification.js';
 
 /** The faults that a protocol may have to apply itself, and what to do if it does not. */
 export const REMEDIES: { readonly [fault: string]: string } = {

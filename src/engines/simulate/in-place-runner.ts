@@ -12,10 +12,10 @@ import { Backup } from '../../model/machine/hidden-facts.js';
 import { listUserHandlers } from '../../model/role.js';
 import type { System } from '../../model/system.js';
 import type { Fields } from '../../model/values/copy-data.js';
-import { countSourceUses } from '../../util/nondeterminism.js';
-import { tryInNode } from '../try-in-node.js';
+import { countSourceUses } from '../../util/side-effects/nondeterminism.js';
+import { tryInNode } from '../closures/try-in-node.js';
+import type { StreamState } from '../state-space/random-streams.js';
 import { InPlaceSimulation } from './in-place-simulation.js';
-import type { StreamState } from './random-streams.js';
 import type { Simulation, SimulationOptions } from './simulation.js';
 
 /** Runs one trial, from a stream that is at the trial's start. Unless the simulation `isCaching`, it must call `locals()` at the end. */

@@ -1,6 +1,7 @@
-import { formatCount } from '../../util/format-text.js';
-import { runMuted } from '../../util/mute-console.js';
+import { runMuted } from '../../util/side-effects/mute-console.js';
+import { formatCount } from '../../util/text/format-text.js';
 import type { TrialRange } from '../batches/batch-planner.js';
+import { createLongJobWarning, type LongJobWarning } from '../batches/long-job-warning.js';
 import type { BatchProgress, TrialsDone } from '../batches/sync-driver.js';
 import {
   canAffordPilot,
@@ -10,7 +11,6 @@ import {
   SLOW_TRIALS,
   TimeForecast,
 } from '../batches/time-forecast.js';
-import { createLongJobWarning, type LongJobWarning } from '../long-job-warning.js';
 import { saveInspections } from '../purity/refuse-generators.js';
 import { addCounts, type Counts } from './count-outcomes.js';
 

@@ -1,9 +1,9 @@
 import type { Delay } from '../../model/network.js';
 import type { System } from '../../model/system.js';
 import { addTime } from '../../model/time.js';
-import { createPartitionTest } from '../partitions.js';
-import { drawRandomPart, getFixedPart } from './random-delays.js';
-import { drawChance, drawFrom, type StreamState } from './random-streams.js';
+import { createPartitionTest } from '../faults/partitions.js';
+import { drawRandomPart, getFixedPart } from '../state-space/random-delays.js';
+import { drawChance, drawFrom, type StreamState } from '../state-space/random-streams.js';
 
 /** The arrival time of a message that never arrives. */
 export const LOST = -1;

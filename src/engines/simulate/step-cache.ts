@@ -3,7 +3,7 @@ import { type RandomDelay, serializeDelay } from '../../model/network.js';
 import { findKeyOrderHandlers, type Local, localStep, UNSTARTED } from '../../model/step/local-step.js';
 import { chargeHeap } from '../../model/step/step-limits.js';
 import type { System } from '../../model/system.js';
-import { Interner, serializeLocal } from '../interner.js';
+import { Interner, serializeLocal } from '../state-space/interner.js';
 
 /** An effect other than sending, with its events interned. */
 export type LocalEffect =

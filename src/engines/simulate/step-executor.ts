@@ -4,7 +4,7 @@ import type { RandomDelay } from '../../model/network.js';
 import { findKeyOrderHandlers, type Local, localStep } from '../../model/step/local-step.js';
 import type { System } from '../../model/system.js';
 import type { Value } from '../../model/values/value.js';
-import { CachePolicy } from '../cache-policy.js';
+import { CachePolicy } from '../state-space/cache-policy.js';
 import { type LocalEffect, StepCache, type TossEffect } from './step-cache.js';
 
 /** Above this miss rate, calling the handlers is faster than caching their results. */

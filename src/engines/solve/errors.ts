@@ -1,4 +1,4 @@
-import { ArgumentError } from '../../util/errors.js';
+import { ArgumentError } from '../../util/arguments/errors.js';
 
 /** Thrown when a system cannot be solved, so that retrying without symmetry reduction is pointless. */
 export class NoSolutionError extends ArgumentError {}

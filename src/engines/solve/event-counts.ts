@@ -2,9 +2,9 @@ import { handlerName, type NodeEvent } from '../../model/event.js';
 import { type HandlerCall, type Local, localStep } from '../../model/step/local-step.js';
 import type { System } from '../../model/system.js';
 import type { Value } from '../../model/values/value.js';
-import { checkFunction, checkOptionNames, formatValue } from '../../util/argument-checks.js';
-import { ArgumentError } from '../../util/errors.js';
-import { formatThrown } from '../../util/user-values.js';
+import { checkFunction, checkOptionNames, formatValue } from '../../util/arguments/argument-checks.js';
+import { ArgumentError } from '../../util/arguments/errors.js';
+import { formatThrown } from '../../util/arguments/user-values.js';
 import { type Rational, rational, sum, toRational } from './algebra/rational-number.js';
 import type { Transitions } from './transitions.js';
 

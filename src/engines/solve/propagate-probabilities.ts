@@ -1,4 +1,4 @@
-import { checkHeapCanGrow } from '../../util/address-space.js';
+import { checkHeapCanGrow } from '../../util/resources/address-space.js';
 import { add, evaluate, multiply, ONE, type Polynomial, ZERO } from './algebra/polynomial.js';
 import { type RationalFunction, ratioOf } from './algebra/rational-function.js';
 import { type Rational, toNumber } from './algebra/rational-number.js';

@@ -4,9 +4,9 @@ import {
   checkProbability,
   formatValue,
   suggestFraction,
-} from '../../util/argument-checks.js';
-import { ArgumentError } from '../../util/errors.js';
-import { formatList } from '../../util/format-text.js';
+} from '../../util/arguments/argument-checks.js';
+import { ArgumentError } from '../../util/arguments/errors.js';
+import { formatList } from '../../util/text/format-text.js';
 import { formatLatex } from './algebra/latex.js';
 import {
   add,

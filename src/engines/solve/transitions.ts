@@ -3,9 +3,9 @@ import type { Network } from '../../model/network.js';
 import { localStep } from '../../model/step/local-step.js';
 import type { System } from '../../model/system.js';
 import { addTime, roundTime } from '../../model/time.js';
-import { createPartitionTest } from '../partitions.js';
+import { createPartitionTest } from '../faults/partitions.js';
 import { type LocalEffect, StepCache } from '../simulate/step-cache.js';
-import { checkTossSides, refuseRandomTimer } from '../unsupported-randomness.js';
+import { checkTossSides, refuseRandomTimer } from '../state-space/unsupported-randomness.js';
 import { add, complement, constantPolynomial, multiply, ONE, type Polynomial } from './algebra/polynomial.js';
 import { rational } from './algebra/rational-number.js';
 import {

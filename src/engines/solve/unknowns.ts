@@ -1,9 +1,9 @@
 import type { Crash } from '../../model/faults.js';
 import { rejectUnmetNeed } from '../../model/network-requirements.js';
 import type { Parameters, System } from '../../model/system.js';
-import { checkArray, checkString, formatValue } from '../../util/argument-checks.js';
-import { ArgumentError } from '../../util/errors.js';
-import { losesOnlyMarkers } from '../specification.js';
+import { checkArray, checkString, formatValue } from '../../util/arguments/argument-checks.js';
+import { ArgumentError } from '../../util/arguments/errors.js';
+import { losesOnlyMarkers } from '../built-ins/specification.js';
 import {
   constantPolynomial,
   MAX_UNKNOWNS,

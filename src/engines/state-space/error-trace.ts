@@ -1,8 +1,8 @@
 import { isPossibleFace, type NodeEvent, type Toss } from '../../model/event.js';
 import { getFailedCalls, type Local, localStep, UNSTARTED } from '../../model/step/local-step.js';
 import type { System } from '../../model/system.js';
-import { type ArgumentError, ProtocolError } from '../../util/errors.js';
-import { runMuted } from '../../util/mute-console.js';
+import { type ArgumentError, ProtocolError } from '../../util/arguments/errors.js';
+import { runMuted } from '../../util/side-effects/mute-console.js';
 import { attachRun, getFailedRun } from '../results/failed-run.js';
 import type { Position } from './fault-rules.js';
 import { initialLocals } from './initial-local-states.js';

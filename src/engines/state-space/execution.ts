@@ -1,6 +1,6 @@
 import type { Effect, Toss } from '../../model/event.js';
 import type { End } from '../../model/system.js';
-import { ProtocolError } from '../../util/errors.js';
+import { ProtocolError } from '../../util/arguments/errors.js';
 import type { Move } from './moves.js';
 import type { AddressedEvent, CachedLocal, TransitionCache } from './transition-cache.js';
 

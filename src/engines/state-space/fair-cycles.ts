@@ -1,4 +1,4 @@
-import { stronglyConnectedComponents } from '../../util/strongly-connected-components.js';
+import { stronglyConnectedComponents } from '../../util/algorithms/strongly-connected-components.js';
 import { SearchTree } from './search-tree.js';
 
 export interface FairEdge {

@@ -3,10 +3,10 @@ import { type HandlerCall, type Local, localStep, UNSTARTED } from '../../model/
 import type { System } from '../../model/system.js';
 import { freezeCanonical } from '../../model/values/freeze-canonical.js';
 import { WRAPPER_DEPTH } from '../../model/values/value.js';
-import { Interner, serializeLocal } from '../interner.js';
-import { checkTossSides } from '../unsupported-randomness.js';
 import type { Activity } from './handler-activity.js';
 import { initialLocals } from './initial-local-states.js';
+import { Interner, serializeLocal } from './interner.js';
+import { checkTossSides } from './unsupported-randomness.js';
 
 /** A message in flight or a running timer. */
 export interface PendingEvent {

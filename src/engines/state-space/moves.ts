@@ -1,7 +1,7 @@
 import type { System } from '../../model/system.js';
 import { canonicalJson, type Value } from '../../model/values/value.js';
-import { checkArray, formatValue } from '../../util/argument-checks.js';
-import { ArgumentError } from '../../util/errors.js';
+import { checkArray, formatValue } from '../../util/arguments/argument-checks.js';
+import { ArgumentError } from '../../util/arguments/errors.js';
 import { checkUserMessage } from './fault-rules.js';
 import type { Behaviour, LocalTransition, PendingEvent } from './local-transitions.js';
 

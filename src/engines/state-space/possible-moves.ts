@@ -1,6 +1,6 @@
 import type { System } from '../../model/system.js';
-import { checkOptionNames } from '../../util/argument-checks.js';
-import { admitSystem } from '../admit-system.js';
+import { checkOptionNames } from '../../util/arguments/argument-checks.js';
+import { admitSystem } from './admit-system.js';
 import { applyFaults, type ExploreFaults, resolveFaults } from './fault-rules.js';
 import { Behaviour } from './local-transitions.js';
 import { checkMoves, decodeMove, type Move } from './moves.js';

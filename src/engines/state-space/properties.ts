@@ -7,8 +7,8 @@ import {
   checkInteger,
   checkString,
   formatValue,
-} from '../../util/argument-checks.js';
-import { ArgumentError } from '../../util/errors.js';
+} from '../../util/arguments/argument-checks.js';
+import { ArgumentError } from '../../util/arguments/errors.js';
 import { buildEnd, callPredicate } from '../results/end-state.js';
 import type { Behaviour } from './local-transitions.js';
 

@@ -1,13 +1,7 @@
 import type { Toss } from '../../model/event.js';
 import type { Delay } from '../../model/network.js';
-import { drawDelay } from '../simulate/random-delays.js';
-import {
-  createStream,
-  drawFrom,
-  type Seed,
-  type StreamState,
-  trialStreams,
-} from '../simulate/random-streams.js';
+import { drawDelay } from './random-delays.js';
+import { createStream, drawFrom, type Seed, type StreamState, trialStreams } from './random-streams.js';
 
 const UNIT_EXPONENTIAL = { law: 'exponential', mean: 1 } as const;
 

@@ -10,10 +10,10 @@ import {
 } from '../../model/step/local-step.js';
 import type { NodeEnd, System } from '../../model/system.js';
 import { firstDifference, type Value } from '../../model/values/value.js';
-import { runMuted } from '../../util/mute-console.js';
-import { CachePolicy } from '../cache-policy.js';
-import { Interner, serializeLocal } from '../interner.js';
+import { runMuted } from '../../util/side-effects/mute-console.js';
+import { CachePolicy } from './cache-policy.js';
 import { initialLocals } from './initial-local-states.js';
+import { Interner, serializeLocal } from './interner.js';
 
 /** A local state, with the transitions that are known to leave it. */
 export interface CachedLocal extends Local {

@@ -1,7 +1,7 @@
 import { countOutcomes } from '../../engines/simulate/count-outcomes.js';
 import type { System } from '../../model/system.js';
-import { groupBy } from '../../util/collections.js';
-import { ArgumentError } from '../../util/errors.js';
+import { groupBy } from '../../util/algorithms/collections.js';
+import { ArgumentError } from '../../util/arguments/errors.js';
 import type { Strategy } from './traitor-strategies.js';
 
 /** Positions are compared on the same seeded trials, so every machine chooses the same ones. */

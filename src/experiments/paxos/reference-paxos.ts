@@ -1,4 +1,4 @@
-import { findOriginal } from '../../engines/changed-copies.js';
+import { findOriginal } from '../../engines/built-ins/changed-copies.js';
 import { decisionsIn } from '../../engines/state-space/properties.js';
 import type { End, System } from '../../model/system.js';
 import {
@@ -7,8 +7,8 @@ import {
   referenceAcceptor,
   referenceLeader,
 } from '../../protocols/paxos/reference-paxos.js';
-import { formatValue } from '../../util/argument-checks.js';
-import { ArgumentError } from '../../util/errors.js';
+import { formatValue } from '../../util/arguments/argument-checks.js';
+import { ArgumentError } from '../../util/arguments/errors.js';
 import { experiment, LOSS } from '../define-experiment.js';
 import { REFERENCE_PAXOS } from '../specifications.js';
 import { replyProbability } from './paxos.js';

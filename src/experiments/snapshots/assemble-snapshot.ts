@@ -2,9 +2,9 @@ import { type Run, requireRun } from '../../engines/results/run-record.js';
 import type { AnyState, End } from '../../model/system.js';
 import type { Value } from '../../model/values/value.js';
 import type { Recording, Snapshotting } from '../../protocols/snapshots/chandy-lamport.js';
-import { checkInteger, formatValue } from '../../util/argument-checks.js';
-import { ArgumentError } from '../../util/errors.js';
-import type { NotInferred } from '../../util/not-inferred.js';
+import { checkInteger, formatValue } from '../../util/arguments/argument-checks.js';
+import { ArgumentError } from '../../util/arguments/errors.js';
+import type { NotInferred } from '../../util/arguments/not-inferred.js';
 import { cutWhen, type TimedCut } from './consistent-cut.js';
 
 /** A global snapshot, assembled from the nodes' recordings. */

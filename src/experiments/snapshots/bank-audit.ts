@@ -1,6 +1,6 @@
 import type { Account, Transfer } from '../../protocols/snapshots/bank.js';
-import { formatValue } from '../../util/argument-checks.js';
-import { ArgumentError } from '../../util/errors.js';
+import { formatValue } from '../../util/arguments/argument-checks.js';
+import { ArgumentError } from '../../util/arguments/errors.js';
 import { type Snapshot, totalIn } from './assemble-snapshot.js';
 
 /**

@@ -6,8 +6,8 @@ import {
   checkInteger,
   checkNumber,
   isRecord,
-} from '../../util/argument-checks.js';
-import { ArgumentError } from '../../util/errors.js';
+} from '../../util/arguments/argument-checks.js';
+import { ArgumentError } from '../../util/arguments/errors.js';
 
 /*
  * Cuts of a run. These functions use the run's events, not what the nodes recorded.

@@ -1,13 +1,13 @@
-import { admitSystem } from '../../engines/admit-system.js';
 import { extractMoves } from '../../engines/explore/minimize.js';
 import { type Run, type RunEvent, requireRun } from '../../engines/results/run-record.js';
+import { admitSystem } from '../../engines/state-space/admit-system.js';
 import { initialLocals } from '../../engines/state-space/initial-local-states.js';
 import { Replay } from '../../engines/state-space/replay.js';
 import { UNSTARTED } from '../../model/step/local-step.js';
 import type { System } from '../../model/system.js';
 import { canonicalJson, type Value } from '../../model/values/value.js';
 import type { Snapshotting } from '../../protocols/snapshots/chandy-lamport.js';
-import { ArgumentError } from '../../util/errors.js';
+import { ArgumentError } from '../../util/arguments/errors.js';
 import { type PlacedSnapshot, snapshotOf } from './assemble-snapshot.js';
 import { type Cut, orphans } from './consistent-cut.js';
 

@@ -5,7 +5,7 @@ import { bank } from '../../protocols/snapshots/bank.js';
 import { snapshotting } from '../../protocols/snapshots/chandy-lamport.js';
 import { mutantSnapshotting, type SnapshotMutant } from '../../protocols/snapshots/chandy-lamport-mutants.js';
 import { type Shape, topology } from '../../protocols/topology.js';
-import { checkArray, checkOptionNames } from '../../util/argument-checks.js';
+import { checkArray, checkOptionNames } from '../../util/arguments/argument-checks.js';
 
 export interface SnapshotBankOptions {
   /** The initial balance of each account. Default 10. */

@@ -1,6 +1,6 @@
-import { distinct } from '../../util/collections.js';
-import { ArgumentError } from '../../util/errors.js';
-import { runMuted } from '../../util/mute-console.js';
+import { distinct } from '../../util/algorithms/collections.js';
+import { ArgumentError } from '../../util/arguments/errors.js';
+import { runMuted } from '../../util/side-effects/mute-console.js';
 
 /**
  * Refuses a formula that compares a boolean with 'true' or 'false', which never holds. Such a formula tells the two words apart, but

@@ -1,6 +1,6 @@
 /* The first sentence of a chart's caption. It is kept in parts, so that a figure of several panels can state once what they share. */
 
-import { formatList } from '../../util/format-text.js';
+import { formatList } from '../../util/text/format-text.js';
 import type { FigureParts } from '../core/figure-types.js';
 
 /** What was run. Either part may be empty. */

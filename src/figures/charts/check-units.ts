@@ -3,9 +3,9 @@
  * checks refuse a mix of the two that is certainly a mistake, and warn of any other, which can be intended.
  */
 
-import { suggestFraction } from '../../util/argument-checks.js';
-import { ArgumentError } from '../../util/errors.js';
-import { printWarning } from '../../util/warn-in-cell.js';
+import { suggestFraction } from '../../util/arguments/argument-checks.js';
+import { ArgumentError } from '../../util/arguments/errors.js';
+import { printWarning } from '../../util/cells/warn-in-cell.js';
 import { formatNumeral, isShare, roundValue, toPercent } from '../core/format-text.js';
 import type { Plotted } from './line-chart/series.js';
 

@@ -3,7 +3,7 @@
 import { formatChance } from '../../engines/compare/rows/facts.js';
 import { lookUp, type Quantity } from '../../experiments/wording.js';
 import { type Delay, parseDelay } from '../../model/network.js';
-import { formatList } from '../../util/format-text.js';
+import { formatList } from '../../util/text/format-text.js';
 import { formatNumeral, isShare } from '../core/format-text.js';
 import { describeColumn, findWords } from './axis-titles.js';
 

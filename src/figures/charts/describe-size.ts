@@ -1,10 +1,11 @@
 /* Tells the reader the size of a protocol, such as its depth, which by default differs with the faults of each point. */
+
+import { countNamedFaulty, NODE_FAULTS, selectSizes } from '../../engines/built-ins/default-size.js';
+import { specifications } from '../../engines/built-ins/specification.js';
 import { listRowDetails } from '../../engines/compare/rows/rows.js';
-import { countNamedFaulty, NODE_FAULTS, selectSizes } from '../../engines/default-size.js';
-import { specifications } from '../../engines/specification.js';
 import { experiments } from '../../experiments/registry.js';
 import type { Parameters } from '../../model/system.js';
-import { distinct, groupBy } from '../../util/collections.js';
+import { distinct, groupBy } from '../../util/algorithms/collections.js';
 import { findOrigins } from '../core/provenance.js';
 import { describeValues } from './describe-setting.js';
 

@@ -6,8 +6,8 @@ import {
   type Passage,
   solveCrossings,
 } from '../../stats/level-crossings.js';
-import { invalidArgument, suggestFraction } from '../../util/argument-checks.js';
-import { formatList, formatPercent } from '../../util/format-text.js';
+import { invalidArgument, suggestFraction } from '../../util/arguments/argument-checks.js';
+import { formatList, formatPercent } from '../../util/text/format-text.js';
 import type { LevelCrossing } from '../core/figure-types.js';
 import {
   capitalizeName,

@@ -1,11 +1,11 @@
-import { messageTotals } from '../../engines/simulate/result-provenance.js';
-import type { Sweep, SweepPoint } from '../../engines/simulate/sweep.js';
+import { messageTotals } from '../../engines/results/result-provenance.js';
+import type { Sweep, SweepPoint } from '../../engines/sweep/sweep.js';
 import type { Measured } from '../../stats/histogram.js';
 import { DEFAULT_CONFIDENCE } from '../../sweep-files/columns.js';
 import { listMeasures, type SweepData } from '../../sweep-files/tabulate-sweep.js';
-import { distinct } from '../../util/collections.js';
-import { ArgumentError } from '../../util/errors.js';
-import { warnInCell } from '../../util/warn-in-cell.js';
+import { distinct } from '../../util/algorithms/collections.js';
+import { ArgumentError } from '../../util/arguments/errors.js';
+import { warnInCell } from '../../util/cells/warn-in-cell.js';
 import { formatQuantity } from '../core/format-text.js';
 
 /** Lists the system's own measures, and `messages`. */

@@ -1,7 +1,7 @@
 /* A chart of a sweep may draw only the first outcome by default, which is easily taken for the protocol's success. */
-import type { Sweep } from '../../engines/simulate/sweep.js';
-import { formatValue } from '../../util/argument-checks.js';
-import { formatList } from '../../util/format-text.js';
+import type { Sweep } from '../../engines/sweep/sweep.js';
+import { formatValue } from '../../util/arguments/argument-checks.js';
+import { formatList } from '../../util/text/format-text.js';
 
 const formatNames = (names: readonly string[]): string => formatList(names.map((name) => formatValue(name)));
 

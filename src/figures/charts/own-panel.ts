@@ -1,5 +1,5 @@
 /* Prepares a user's own plot for `panels`. Plotly's defaults depend on the whole figure, so those that the plot has alone are written out. */
-import { ArgumentError } from '../../util/errors.js';
+import { ArgumentError } from '../../util/arguments/errors.js';
 import { listColourBars } from '../core/colour-bars.js';
 import type { PlotlyPart } from '../core/figure-types.js';
 import { measureMargin } from '../core/fit-subplots.js';

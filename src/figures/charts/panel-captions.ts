@@ -1,7 +1,7 @@
 /* Joins the captions of panels into one, which says once what the panels share. */
 
-import { distinct, groupBy } from '../../util/collections.js';
-import { formatList } from '../../util/format-text.js';
+import { distinct, groupBy } from '../../util/algorithms/collections.js';
+import { formatList } from '../../util/text/format-text.js';
 import type { FigureParts } from '../core/figure-types.js';
 import { capitalizeName } from '../core/format-text.js';
 import { findOpening, formatOpening, type Opening } from './caption-opening.js';

@@ -1,5 +1,5 @@
 /* Columns such as 'time median' and 'time p95', which rows need not have because they follow from `time`. */
-import { sampleOrigins } from '../../engines/simulate/result-provenance.js';
+import { sampleOrigins } from '../../engines/results/result-provenance.js';
 import { type Distributed, findRanked, isMeasured, type Measured } from '../../stats/histogram.js';
 
 /** Matches a statistic of a measure, as a table or a formula names it: 'time p95' or 'time.p95'. */

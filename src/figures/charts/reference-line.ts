@@ -4,8 +4,8 @@ import {
   checkString,
   formatValue,
   suggestFraction,
-} from '../../util/argument-checks.js';
-import { ArgumentError } from '../../util/errors.js';
+} from '../../util/arguments/argument-checks.js';
+import { ArgumentError } from '../../util/arguments/errors.js';
 import { toAxisUnits, toPercent } from '../core/format-text.js';
 import { checkHeights, warnOfFraction } from './check-units.js';
 import { findExtent } from './line-chart/axes.js';

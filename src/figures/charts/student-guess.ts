@@ -1,7 +1,7 @@
-import { checkOptionNames, formatValue, suggestFraction } from '../../util/argument-checks.js';
-import { distinct } from '../../util/collections.js';
-import { ArgumentError } from '../../util/errors.js';
-import { formatList } from '../../util/format-text.js';
+import { distinct } from '../../util/algorithms/collections.js';
+import { checkOptionNames, formatValue, suggestFraction } from '../../util/arguments/argument-checks.js';
+import { ArgumentError } from '../../util/arguments/errors.js';
+import { formatList } from '../../util/text/format-text.js';
 import type { FigureParts, PlotlyPart } from '../core/figure-types.js';
 import {
   formatLineLabel,

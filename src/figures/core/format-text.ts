@@ -2,7 +2,7 @@
 
 import { lookUp, QUANTITIES } from '../../experiments/wording.js';
 import type { System } from '../../model/system.js';
-import { formatPercent, formatShortPercent, roundSignificant } from '../../util/format-text.js';
+import { formatPercent, formatShortPercent, roundSignificant } from '../../util/text/format-text.js';
 
 /** Plotly interprets some HTML, so user text must be escaped. It would show `&quot;` literally. */
 export function escapeMarkup(text: string): string {

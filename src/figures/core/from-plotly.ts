@@ -1,4 +1,4 @@
-import { ArgumentError } from '../../util/errors.js';
+import { ArgumentError } from '../../util/arguments/errors.js';
 import { Figure } from './figure.js';
 import type { FigureProvenance, PlotlyPart, Row } from './figure-types.js';
 import { isPlain } from './theme.js';

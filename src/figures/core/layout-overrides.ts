@@ -1,5 +1,5 @@
-import { checkArray, checkOptionNames, formatValue } from '../../util/argument-checks.js';
-import { ArgumentError } from '../../util/errors.js';
+import { checkArray, checkOptionNames, formatValue } from '../../util/arguments/argument-checks.js';
+import { ArgumentError } from '../../util/arguments/errors.js';
 import type { PlotlyPart } from './figure-types.js';
 import { LAYOUT_SCHEMA } from './layout-schema.js';
 import { deepMerge, INK, isPlain } from './theme.js';

@@ -1,4 +1,4 @@
-import { ArgumentError } from '../../util/errors.js';
+import { ArgumentError } from '../../util/arguments/errors.js';
 import type { PlotlyPart, Size } from './figure-types.js';
 import { readPart } from './layout-overrides.js';
 import type { Style } from './options.js';

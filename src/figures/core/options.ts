@@ -5,8 +5,8 @@ import {
   checkOptionNames,
   checkString,
   formatValue,
-} from '../../util/argument-checks.js';
-import { ArgumentError } from '../../util/errors.js';
+} from '../../util/arguments/argument-checks.js';
+import { ArgumentError } from '../../util/arguments/errors.js';
 import type { PlotlyPart } from './figure-types.js';
 import { escapeLines } from './format-text.js';
 import { parseLayout, readPart } from './layout-overrides.js';

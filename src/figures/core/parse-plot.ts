@@ -1,6 +1,6 @@
 /** Checks and copies a user's own traces and layout. Plotly does not reject a mistake: it draws empty axes, or another plot. */
-import { checkArray, checkRecord, invalidArgument } from '../../util/argument-checks.js';
-import { ArgumentError } from '../../util/errors.js';
+import { checkArray, checkRecord, invalidArgument } from '../../util/arguments/argument-checks.js';
+import { ArgumentError } from '../../util/arguments/errors.js';
 import { removePlace } from './colour-bars.js';
 import type { FigureParts, PlotlyPart } from './figure-types.js';
 import { isPlain } from './theme.js';

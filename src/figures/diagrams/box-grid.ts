@@ -8,8 +8,8 @@ import {
   formatValue,
   invalidArgument,
   isRecord,
-} from '../../util/argument-checks.js';
-import { ArgumentError } from '../../util/errors.js';
+} from '../../util/arguments/argument-checks.js';
+import { ArgumentError } from '../../util/arguments/errors.js';
 import type { Figure } from '../core/figure.js';
 import { formatQuantity } from '../core/format-text.js';
 import { FIGURE_OPTIONS, type FigureOptions, parseOptions } from '../core/options.js';

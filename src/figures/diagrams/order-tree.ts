@@ -7,9 +7,9 @@ import {
 } from '../../experiments/byzantine/order-tree.js';
 import type { NodeEnd } from '../../model/system.js';
 import type { Value } from '../../model/values/value.js';
-import { checkInteger } from '../../util/argument-checks.js';
-import { groupBy } from '../../util/collections.js';
-import { ArgumentError } from '../../util/errors.js';
+import { groupBy } from '../../util/algorithms/collections.js';
+import { checkInteger } from '../../util/arguments/argument-checks.js';
+import { ArgumentError } from '../../util/arguments/errors.js';
 import { checkRun, chooseNames, resolveNodeNames } from '../core/check-arguments.js';
 import type { Figure } from '../core/figure.js';
 import type { PlotlyPart } from '../core/figure-types.js';

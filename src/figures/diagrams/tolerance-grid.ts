@@ -1,6 +1,6 @@
 /* The geometry of a tolerance map: a panel for each protocol, the axes, the boundary and the key. */
-import type { ProtocolSize } from '../../engines/attacks/tolerance-rows.js';
-import { groupBy } from '../../util/collections.js';
+import type { ProtocolSize } from '../../engines/tolerance/tolerance-rows.js';
+import { groupBy } from '../../util/algorithms/collections.js';
 import type { PlotlyPart } from '../core/figure-types.js';
 import { escapeMarkup } from '../core/format-text.js';
 import type { Point } from '../core/geometry.js';

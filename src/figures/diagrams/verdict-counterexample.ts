@@ -1,6 +1,6 @@
 import type { Claim, Fault, Judgement } from '../../experiments/consensus/judge-candidates.js';
-import { checkArray, checkOptionNames, checkString } from '../../util/argument-checks.js';
-import { ArgumentError } from '../../util/errors.js';
+import { checkArray, checkOptionNames, checkString } from '../../util/arguments/argument-checks.js';
+import { ArgumentError } from '../../util/arguments/errors.js';
 import type { Figure } from '../core/figure.js';
 import { FIGURE_OPTIONS, type FigureOptions } from '../core/options.js';
 import { type SpaceTimeOptions, spaceTime } from './space-time/space-time.js';

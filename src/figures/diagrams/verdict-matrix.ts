@@ -5,11 +5,11 @@ import {
   faults,
   type Judgement,
 } from '../../experiments/consensus/judge-candidates.js';
-import { formatValue } from '../../util/argument-checks.js';
-import { groupBy } from '../../util/collections.js';
-import { ArgumentError } from '../../util/errors.js';
-import { formatList, quoteLabel } from '../../util/format-text.js';
-import { warnInCell } from '../../util/warn-in-cell.js';
+import { groupBy } from '../../util/algorithms/collections.js';
+import { formatValue } from '../../util/arguments/argument-checks.js';
+import { ArgumentError } from '../../util/arguments/errors.js';
+import { warnInCell } from '../../util/cells/warn-in-cell.js';
+import { formatList, quoteLabel } from '../../util/text/format-text.js';
 import type { Figure } from '../core/figure.js';
 import type { PlotlyPart } from '../core/figure-types.js';
 import { escapeLines, escapeMarkup, formatQuantity, formatSpan } from '../core/format-text.js';

@@ -1,11 +1,11 @@
 /* Names the inputs that a proof or an exhaustive search covers, in the same words wherever it is claimed. */
 
-import { findBuilder } from '../../engines/changed-copies.js';
+import { findBuilder } from '../../engines/built-ins/changed-copies.js';
 import { formatInput, formatInputs } from '../../engines/compare/rows/facts.js';
 import type { RowDetails } from '../../engines/compare/rows/rows.js';
 import type { Value } from '../../model/values/value.js';
-import { distinct, groupBy } from '../../util/collections.js';
-import { formatList, quoteLabel } from '../../util/format-text.js';
+import { distinct, groupBy } from '../../util/algorithms/collections.js';
+import { formatList, quoteLabel } from '../../util/text/format-text.js';
 
 /** The values of which every combination was tried, or else the one assignment that was. */
 export interface Scope {

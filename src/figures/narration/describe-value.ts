@@ -1,5 +1,5 @@
 import type { Value } from '../../model/values/value.js';
-import { quoteString } from '../../util/format-text.js';
+import { quoteString } from '../../util/text/format-text.js';
 import { truncate } from '../core/format-text.js';
 import { isPlain } from '../core/theme.js';
 

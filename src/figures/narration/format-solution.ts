@@ -1,7 +1,7 @@
 /* The values and degrees of the results of `solve`, for the command line and the cell. */
 import type { Solution } from '../../engines/solve/solution.js';
-import { ArgumentError } from '../../util/errors.js';
-import { formatRate } from '../../util/format-text.js';
+import { ArgumentError } from '../../util/arguments/errors.js';
+import { formatRate } from '../../util/text/format-text.js';
 
 type Point = Parameters<Solution['at']>[0];
 

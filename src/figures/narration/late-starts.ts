@@ -1,7 +1,7 @@
 /* A simulation delays a node's start with a crash at time 0 and a recovery. To a reader, that node simply starts late. */
-import { runSystems } from '../../engines/simulate/result-provenance.js';
+import { runSystems } from '../../engines/results/result-provenance.js';
 import type { Run, RunEvent } from '../../engines/simulate/run.js';
-import { groupBy } from '../../util/collections.js';
+import { groupBy } from '../../util/algorithms/collections.js';
 import { isExplored } from '../diagrams/time-axis.js';
 
 /** Replaces each such crash and recovery with a start. Events keep their `index`. */

@@ -1,7 +1,7 @@
 import { isSignature } from '../../model/signature-formats.js';
 import type { Value } from '../../model/values/value.js';
-import { formatValue } from '../../util/argument-checks.js';
-import { ArgumentError } from '../../util/errors.js';
+import { formatValue } from '../../util/arguments/argument-checks.js';
+import { ArgumentError } from '../../util/arguments/errors.js';
 import { formatQuantity, truncate } from '../core/format-text.js';
 import { isPlain } from '../core/theme.js';
 import { formatCompact, listFields, listFieldsRoundFirst } from './describe-value.js';

@@ -1,10 +1,10 @@
+import { runSystems } from '../../engines/results/result-provenance.js';
 import type { Run, RunEvent } from '../../engines/results/run-record.js';
-import { runSystems } from '../../engines/simulate/result-provenance.js';
 import type { NodeEvent } from '../../model/event.js';
 import { type LocalStep, localStep } from '../../model/step/local-step.js';
 import type { Value } from '../../model/values/value.js';
-import { ProtocolError } from '../../util/errors.js';
-import { runMuted } from '../../util/mute-console.js';
+import { ProtocolError } from '../../util/arguments/errors.js';
+import { runMuted } from '../../util/side-effects/mute-console.js';
 
 /** Runs handlers silently. Returns null if one fails. */
 export function tryHandlers<Result>(work: () => Result): Result | null {

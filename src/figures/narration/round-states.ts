@@ -2,7 +2,7 @@
 import type { Run } from '../../engines/results/run-record.js';
 import type { RoundMessage, RoundState } from '../../model/in-rounds.js';
 import { deepEqual, type Value } from '../../model/values/value.js';
-import { isRecord } from '../../util/argument-checks.js';
+import { isRecord } from '../../util/arguments/argument-checks.js';
 
 /** Separates the fields that `inRounds` keeps from the user's `own`. Null for the state of any other role. */
 export function readRoundState(state: Value): (RoundState & { readonly own: Value }) | null {

@@ -1,7 +1,7 @@
 /* Divides a run into rounds, for the story of an attack and for the bands of a diagram. */
 import { attackRecords } from '../../engines/fuzz/timed/attack-record.js';
+import { runSystems } from '../../engines/results/result-provenance.js';
 import type { Run, RunEvent } from '../../engines/results/run-record.js';
-import { runSystems } from '../../engines/simulate/result-provenance.js';
 import { listRoundNames } from '../../model/in-rounds.js';
 import { ROUND_FIELDS, readField } from './describe-value.js';
 import { readRoundState } from './round-states.js';

@@ -2,7 +2,7 @@
 import { formatNodes } from '../../engines/compare/rows/facts.js';
 import type { RowDetails } from '../../engines/compare/rows/rows.js';
 import { listRoundNames } from '../../model/in-rounds.js';
-import { formatList } from '../../util/format-text.js';
+import { formatList } from '../../util/text/format-text.js';
 import { formatRound } from './round-states.js';
 
 export interface RowNames {

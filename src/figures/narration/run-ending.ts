@@ -1,21 +1,22 @@
 /* Says how a run ends: who has decided what, who is down, and who still waits. */
+
+import { experimentCalls, listOwnOutcomes, specifications } from '../../engines/built-ins/specification.js';
 import { formatNodes } from '../../engines/compare/rows/facts.js';
 import { replayRecords } from '../../engines/compare/rows/replay-trial.js';
+import { markStoppedNodes } from '../../engines/faults/faulty-nodes.js';
+import { findLoyalRole } from '../../engines/faults/loyal-roles.js';
 import { attackRecords } from '../../engines/fuzz/timed/attack-record.js';
-import { markStoppedNodes } from '../../engines/question/faulty-nodes.js';
-import { runSystems } from '../../engines/simulate/result-provenance.js';
+import { runSystems } from '../../engines/results/result-provenance.js';
 import { createRunner, type Run, type RunEvent } from '../../engines/simulate/run.js';
-import { experimentCalls, listOwnOutcomes, specifications } from '../../engines/specification.js';
-import { findLoyalRole } from '../../engines/state-space/loyal-roles.js';
 import { measureDeclaredLength } from '../../model/in-rounds.js';
 import type { AnyRole } from '../../model/role.js';
 import { stoppingRoles } from '../../model/stop-after-sends.js';
 import type { System } from '../../model/system.js';
 import type { Value } from '../../model/values/value.js';
-import { distinct, groupBy } from '../../util/collections.js';
-import { ArgumentError, ProtocolError } from '../../util/errors.js';
-import { formatList } from '../../util/format-text.js';
-import { runMuted } from '../../util/mute-console.js';
+import { distinct, groupBy } from '../../util/algorithms/collections.js';
+import { ArgumentError, ProtocolError } from '../../util/arguments/errors.js';
+import { runMuted } from '../../util/side-effects/mute-console.js';
+import { formatList } from '../../util/text/format-text.js';
 import { truncate } from '../core/format-text.js';
 import { describeNested } from './describe-value.js';
 import { mergeLateStarts } from './late-starts.js';

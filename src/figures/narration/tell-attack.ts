@@ -4,7 +4,7 @@ import { quoteProperty } from '../../engines/question/criterion.js';
 import { NEVER_LEFT } from '../../engines/results/list-steps.js';
 import type { Run } from '../../engines/results/run-record.js';
 import type { Value } from '../../model/values/value.js';
-import { groupBy, listNodes } from '../../util/collections.js';
+import { groupBy, listNodes } from '../../util/algorithms/collections.js';
 import { capitalize } from '../core/format-text.js';
 import { tellSilence } from './attack/explain-lies.js';
 import { findStandIn } from './attack/loyal-stand-in.js';

@@ -1,14 +1,15 @@
 /* Finds the steps at which a run first violates its invariants. */
+
+import { endPredicates } from '../../engines/built-ins/specification.js';
 import { replayRecords } from '../../engines/compare/rows/replay-trial.js';
+import { markStoppedNodes } from '../../engines/faults/faulty-nodes.js';
 import { listViolated } from '../../engines/question/criterion.js';
-import { markStoppedNodes } from '../../engines/question/faulty-nodes.js';
-import { runSystems, violatedProperties } from '../../engines/simulate/result-provenance.js';
+import { runSystems, violatedProperties } from '../../engines/results/result-provenance.js';
 import type { Run, RunEvent } from '../../engines/simulate/run.js';
-import { endPredicates } from '../../engines/specification.js';
 import type { Property } from '../../engines/state-space/properties.js';
 import type { End, NodeEnd } from '../../model/system.js';
 import type { Value } from '../../model/values/value.js';
-import { runMuted } from '../../util/mute-console.js';
+import { runMuted } from '../../util/side-effects/mute-console.js';
 import { isExplored } from '../diagrams/time-axis.js';
 
 export interface Violation {

@@ -1,5 +1,5 @@
 import { formatCsv } from '../../sweep-files/format-csv.js';
-import { ArgumentError } from '../../util/errors.js';
+import { ArgumentError } from '../../util/arguments/errors.js';
 import type { FigureParts } from '../core/figure-types.js';
 
 /**

@@ -1,9 +1,9 @@
 import { existsSync } from 'node:fs';
 import { extname, join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { ArgumentError } from '../../util/errors.js';
-import { loadOptional } from '../../util/optional-dependency.node.js';
-import { quoteForShell } from '../../util/shell-quote.node.js';
+import { ArgumentError } from '../../util/arguments/errors.js';
+import { loadOptional } from '../../util/package/optional-dependency.node.js';
+import { quoteForShell } from '../../util/text/shell-quote.node.js';
 import type { FigureParts, PlotlyPart } from '../core/figure-types.js';
 import type { Output } from './plan-save.js';
 

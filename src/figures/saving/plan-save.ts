@@ -1,5 +1,5 @@
 /** Decides how a figure is laid out and scaled for a file, for Node and the site alike. */
-import { ArgumentError } from '../../util/errors.js';
+import { ArgumentError } from '../../util/arguments/errors.js';
 import { withoutGuess } from '../charts/student-guess.js';
 import { isCompleted } from '../core/complete-parts.js';
 import type { FigureParts, PlotlyPart, Size } from '../core/figure-types.js';

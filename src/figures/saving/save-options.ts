@@ -1,5 +1,5 @@
-import { checkOptionNames, formatValue } from '../../util/argument-checks.js';
-import { ArgumentError } from '../../util/errors.js';
+import { checkOptionNames, formatValue } from '../../util/arguments/argument-checks.js';
+import { ArgumentError } from '../../util/arguments/errors.js';
 
 /** The options of {@link Figure.save}. */
 export interface SaveOptions {

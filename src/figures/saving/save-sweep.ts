@@ -1,4 +1,4 @@
-import type { Sweep } from '../../engines/simulate/sweep.js';
+import type { Sweep } from '../../engines/sweep/sweep.js';
 import type { RecordedSweep } from '../../sweep-files/recorded-types.js';
 import {
   completePoints,
@@ -6,11 +6,11 @@ import {
   SWEEP_FORMATS,
   serializeSweep,
 } from '../../sweep-files/serialize-sweep.js';
-import { checkString } from '../../util/argument-checks.js';
-import { ArgumentError } from '../../util/errors.js';
-import { requireOwnCell } from '../../util/require-own-cell.js';
-import { expandPath } from '../../util/user-path.js';
-import { VERSION } from '../../util/version.js';
+import { checkString } from '../../util/arguments/argument-checks.js';
+import { ArgumentError } from '../../util/arguments/errors.js';
+import { requireOwnCell } from '../../util/cells/require-own-cell.js';
+import { expandPath } from '../../util/files/user-path.js';
+import { VERSION } from '../../util/package/version.js';
 import { checkSweep } from '../core/check-arguments.js';
 
 /**

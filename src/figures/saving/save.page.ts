@@ -1,5 +1,5 @@
 /** Replaces `save.node.ts` in a browser, which has no file system. */
-import { ArgumentError } from '../../util/errors.js';
+import { ArgumentError } from '../../util/arguments/errors.js';
 import type { FigureParts } from '../core/figure-types.js';
 import { liveBundle } from '../core/to-plotly.js';
 

@@ -2,8 +2,8 @@
 
 import { formatAssignment, upgradeId } from '../../assignments/editions/editions.js';
 import { toRecord, tryParseJson } from '../../jupyter/parse-ipynb.js';
-import { groupBy } from '../../util/collections.js';
-import { splitCsv } from '../../util/split-csv.js';
+import { groupBy } from '../../util/algorithms/collections.js';
+import { splitCsv } from '../../util/text/split-csv.js';
 import { WRITTEN } from '../marking/review.js';
 import { collectProblem, type Warn } from '../settings/read-text.node.js';
 import {

@@ -2,7 +2,7 @@ import { sha256 } from '@noble/hashes/sha2.js';
 import { formatAssignment } from '../../assignments/editions/editions.js';
 import { escapeMarkup, formatQuantity } from '../../figures/core/format-text.js';
 import { renderMessage } from '../../notebook/display-feedback.js';
-import { groupBy } from '../../util/collections.js';
+import { groupBy } from '../../util/algorithms/collections.js';
 import { AnswerCards } from '../marking/answer-cards.js';
 import { css, script } from '../marking/marking-bundle.js';
 import type { PageData } from '../marking/page-data.js';

@@ -1,7 +1,7 @@
 /** The causes of open grades that one setting removes for the whole class. */
 import { formatQuantity } from '../../figures/core/format-text.js';
-import { distinct } from '../../util/collections.js';
-import { formatList } from '../../util/format-text.js';
+import { distinct } from '../../util/algorithms/collections.js';
+import { formatList } from '../../util/text/format-text.js';
 import { type CourseGrade, NO_TIME, NO_ZONE } from './gradebook.js';
 
 export interface RemedyOptions {

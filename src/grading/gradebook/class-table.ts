@@ -1,6 +1,6 @@
 /** The table that opens the class page: a row for each student. */
 import { escapeMarkup } from '../../figures/core/format-text.js';
-import { distinct, groupBy } from '../../util/collections.js';
+import { distinct, groupBy } from '../../util/algorithms/collections.js';
 import {
   awaitsMark,
   compareNames,

@@ -1,5 +1,5 @@
 /** Which version of an answer counted, for the pages of the class and of a student. */
-import { groupBy } from '../../util/collections.js';
+import { groupBy } from '../../util/algorithms/collections.js';
 import { differInLateness } from '../marking/review.js';
 import { awaitsMark, type FileReport, type GradebookRow } from './gradebook.js';
 

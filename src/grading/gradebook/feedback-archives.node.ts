@@ -5,8 +5,8 @@
 
 import { strToU8, zipSync } from 'fflate';
 import { disableMath } from '../../jupyter/html-bundle.js';
-import { groupBy } from '../../util/collections.js';
-import { ArgumentError } from '../../util/errors.js';
+import { groupBy } from '../../util/algorithms/collections.js';
+import { ArgumentError } from '../../util/arguments/errors.js';
 import type { Warn } from '../settings/read-text.node.js';
 import { isNotebookName, isZipName } from '../submissions/file-names.js';
 import type { Submission } from '../submissions/find-submissions.node.js';

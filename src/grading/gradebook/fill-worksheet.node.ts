@@ -1,8 +1,8 @@
 /* What the upload accepts follows Moodle's mod/assign/feedback/offline. */
 import { DateTime } from 'luxon';
-import { groupBy } from '../../util/collections.js';
-import { ArgumentError } from '../../util/errors.js';
-import { formatList } from '../../util/format-text.js';
+import { groupBy } from '../../util/algorithms/collections.js';
+import { ArgumentError } from '../../util/arguments/errors.js';
+import { formatList } from '../../util/text/format-text.js';
 import { escapeFormula } from '../settings/override-rows.js';
 import { collectProblem, type Warn } from '../settings/read-text.node.js';
 import { parseLocalizedTime } from '../settings/translate-time.node.js';

@@ -1,6 +1,6 @@
 /* A roster may rename a student, or replace a group with its members. What is on record follows them. */
 
-import { distinct, groupBy } from '../../util/collections.js';
+import { distinct, groupBy } from '../../util/algorithms/collections.js';
 import type { ClassSurvey } from '../submissions/survey-class.node.js';
 import type { RecordedGrade } from './changed-grades.js';
 

@@ -1,7 +1,8 @@
 /* Removes a grade that was recorded by mistake. */
-import { writeFileAtomically } from '../../util/atomic-write.node.js';
-import { ArgumentError } from '../../util/errors.js';
-import { formatList } from '../../util/format-text.js';
+
+import { ArgumentError } from '../../util/arguments/errors.js';
+import { writeFileAtomically } from '../../util/files/atomic-write.node.js';
+import { formatList } from '../../util/text/format-text.js';
 import { createEdit, editOverrides } from '../settings/edit-overrides.js';
 import { addByteOrderMark, type Override } from '../settings/override-rows.js';
 import { findStudent } from '../settings/overrides.node.js';

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { type FileCell, parseNotebookCells } from '../../jupyter/parse-ipynb.js';
-import { chooseWorkerCount } from '../../util/worker-count.js';
+import { chooseWorkerCount } from '../../util/resources/worker-count.js';
 import { findFailedSolutions, withholdGrade } from '../check-solutions.node.js';
 import type { CourseChecks } from '../find-assignments.js';
 import type { Grade } from '../grade.js';

@@ -1,6 +1,6 @@
 import { csvFormatRows } from 'd3-dsv';
 import { getLastingName, isReused } from '../../assignments/editions/editions.js';
-import { distinct, groupBy } from '../../util/collections.js';
+import { distinct, groupBy } from '../../util/algorithms/collections.js';
 import { escapeFormula } from '../settings/override-rows.js';
 import {
   type CourseGrade,

@@ -1,5 +1,5 @@
 import { formatAssignment, hasMoved } from '../../assignments/editions/editions.js';
-import { distinct, groupBy } from '../../util/collections.js';
+import { distinct, groupBy } from '../../util/algorithms/collections.js';
 import type { Grade } from '../grade.js';
 import { differInLateness, type Review } from '../marking/review.js';
 import { formatOverrideRow, formatRowKey, type Override, type RowTarget } from '../settings/override-rows.js';

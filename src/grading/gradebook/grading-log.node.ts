@@ -2,7 +2,7 @@
  * Remembers in which run the grader first saw each version of a student's work, and each time that the teacher gave. A time
  * vouches only for the versions that were there when it was first graded.
  */
-import { groupBy } from '../../util/collections.js';
+import { groupBy } from '../../util/algorithms/collections.js';
 import { fingerprint } from '../marking/fingerprint.node.js';
 import { listAnswerDependencies } from '../marking/marked-figures.js';
 import { listFigures, listFingerprints } from '../marking/review.js';

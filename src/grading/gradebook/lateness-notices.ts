@@ -1,4 +1,4 @@
-import { groupBy } from '../../util/collections.js';
+import { groupBy } from '../../util/algorithms/collections.js';
 import type { Warn } from '../settings/read-text.node.js';
 import type { GradebookRow } from './gradebook.js';
 

@@ -1,5 +1,5 @@
 import { formatQuantity } from '../../figures/core/format-text.js';
-import { distinct } from '../../util/collections.js';
+import { distinct } from '../../util/algorithms/collections.js';
 import { fingerprint } from '../marking/fingerprint.node.js';
 import {
   addDays,

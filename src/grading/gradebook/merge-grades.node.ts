@@ -1,7 +1,7 @@
 import { formatAssignment, hasMoved } from '../../assignments/editions/editions.js';
 import { formatQuantity } from '../../figures/core/format-text.js';
-import { distinct, groupBy } from '../../util/collections.js';
-import { formatList } from '../../util/format-text.js';
+import { distinct, groupBy } from '../../util/algorithms/collections.js';
+import { formatList } from '../../util/text/format-text.js';
 import type { Assignment, CourseChecks } from '../find-assignments.js';
 import { flagGuesses } from '../grade.js';
 import { applyMark, recognizeAnswer } from '../marking/apply-mark.node.js';

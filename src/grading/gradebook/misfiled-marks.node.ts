@@ -1,6 +1,7 @@
 /* A mark belongs to its answer, so it follows a file that was in another student's folder. */
-import { writeFileAtomically } from '../../util/atomic-write.node.js';
-import { groupBy } from '../../util/collections.js';
+
+import { groupBy } from '../../util/algorithms/collections.js';
+import { writeFileAtomically } from '../../util/files/atomic-write.node.js';
 import type { MarkRecord } from '../marking/mark-record.node.js';
 import { joinAnswerIds, listFingerprints } from '../marking/review.js';
 import { createEdit, editOverrides } from '../settings/edit-overrides.js';

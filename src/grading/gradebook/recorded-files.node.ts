@@ -2,7 +2,7 @@
  * A course records each file that a grade rests on, with the results of its answers. Once the file is gone, the record stands
  * in for it, so that marks, rosters and deadlines apply as they do to any other file.
  */
-import { distinct, groupBy } from '../../util/collections.js';
+import { distinct, groupBy } from '../../util/algorithms/collections.js';
 import { fingerprint } from '../marking/fingerprint.node.js';
 import type { AnswerVersion, ShownCell } from '../marking/review.js';
 import type { Origin } from '../submissions/find-origins.js';

@@ -2,7 +2,7 @@
  * An assignment that a release has taken out of a course counts only for the students whose mark or final grade for it is
  * on record. What a student hands in decides nothing, because anybody can paste an old check.
  */
-import { groupBy } from '../../util/collections.js';
+import { groupBy } from '../../util/algorithms/collections.js';
 import type { Assignment, CourseChecks } from '../find-assignments.js';
 import type { Override } from '../settings/override-rows.js';
 import type { Warn } from '../settings/read-text.node.js';

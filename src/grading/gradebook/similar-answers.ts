@@ -1,6 +1,6 @@
 import { type Token, tokenizer, tokTypes } from 'acorn';
 import { transform } from 'sucrase';
-import { groupBy } from '../../util/collections.js';
+import { groupBy } from '../../util/algorithms/collections.js';
 import type { CourseGrade } from './gradebook.js';
 
 /** Shorter answers match by coincidence, since there are few ways to write a formula. */

@@ -1,7 +1,7 @@
 import { escapeMarkup, formatQuantity } from '../../figures/core/format-text.js';
 import { enableMath } from '../../jupyter/html-bundle.js';
 import { renderMessage } from '../../notebook/display-feedback.js';
-import { groupBy } from '../../util/collections.js';
+import { groupBy } from '../../util/algorithms/collections.js';
 import { formatLateness } from '../marking/review.js';
 import type { Override } from '../settings/override-rows.js';
 import { listCountedFiles } from './counted-versions.js';

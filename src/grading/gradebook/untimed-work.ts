@@ -1,5 +1,5 @@
 /* `onTime` and Canvas's downloads say that work is on time without giving a time. This decides which versions they cover. */
-import { groupBy } from '../../util/collections.js';
+import { groupBy } from '../../util/algorithms/collections.js';
 import type { Deadlines } from '../settings/deadlines.js';
 import { listWork, type Submission } from '../submissions/find-submissions.node.js';
 import type { Student } from '../submissions/identify-students.node.js';

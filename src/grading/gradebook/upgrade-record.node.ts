@@ -1,5 +1,5 @@
 /* Releases up to 3.0.0 recorded grades, but not their files. This derives the files from what those records have. */
-import { groupBy } from '../../util/collections.js';
+import { groupBy } from '../../util/algorithms/collections.js';
 import { fingerprint } from '../marking/fingerprint.node.js';
 import type { MarkRecord } from '../marking/mark-record.node.js';
 import { omitFigures } from '../marking/marked-figures.js';

@@ -1,5 +1,5 @@
-import { groupBy } from '../../util/collections.js';
-import { quoteForShell } from '../../util/shell-quote.node.js';
+import { groupBy } from '../../util/algorithms/collections.js';
+import { quoteForShell } from '../../util/text/shell-quote.node.js';
 import type { Deadlines } from '../settings/deadlines.js';
 import type { Override } from '../settings/override-rows.js';
 import type { Warn } from '../settings/read-text.node.js';

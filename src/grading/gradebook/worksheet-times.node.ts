@@ -1,6 +1,6 @@
 /* A worksheet has only the time of a student's last upload, so each file keeps the time with which it was first seen. */
 import { isDeepStrictEqual } from 'node:util';
-import { distinct, groupBy } from '../../util/collections.js';
+import { distinct, groupBy } from '../../util/algorithms/collections.js';
 import { collectProblem } from '../settings/read-text.node.js';
 import { parseLocalizedTime } from '../settings/translate-time.node.js';
 import { isNotebookName } from '../submissions/file-names.js';

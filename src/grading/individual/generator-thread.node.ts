@@ -2,7 +2,7 @@
 import { type ExamDesign, narrowFamily } from '../../assignments/problems/exam-design.js';
 import { generateProblem } from '../../assignments/problems/generate.js';
 import type { SolvedProblem } from '../../assignments/problems/problem.js';
-import { ArgumentError } from '../../util/errors.js';
+import { ArgumentError } from '../../util/arguments/errors.js';
 import { type CourseChecks, findCourseFamily } from '../find-assignments.js';
 
 export interface GeneratorJob {

@@ -1,9 +1,9 @@
 import { Tinypool } from 'tinypool';
 import { designExam } from '../../assignments/problems/exam-design.js';
 import type { SolvedProblem } from '../../assignments/problems/problem.js';
-import { limitThreadReservation } from '../../util/address-space.js';
-import { ArgumentError } from '../../util/errors.js';
-import { chooseWorkerCount, MAX_UNREQUESTED_THREADS } from '../../util/worker-count.js';
+import { ArgumentError } from '../../util/arguments/errors.js';
+import { limitThreadReservation } from '../../util/resources/address-space.js';
+import { chooseWorkerCount, MAX_UNREQUESTED_THREADS } from '../../util/resources/worker-count.js';
 import { type CourseChecks, findCourseFamily } from '../find-assignments.js';
 import type { Warn } from '../settings/read-text.node.js';
 import type { GeneratorJob } from './generator-thread.node.js';

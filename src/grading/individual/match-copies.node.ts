@@ -2,7 +2,7 @@
 import { nameParts } from '../../assignments/problems/homework.js';
 import { formatDifference, listCriteria, listRequirements } from '../../assignments/problems/problem-text.js';
 import { type FileCell, toFileCells } from '../../jupyter/parse-ipynb.js';
-import { formatList } from '../../util/format-text.js';
+import { formatList } from '../../util/text/format-text.js';
 import { type CourseChecks, findAssignment } from '../find-assignments.js';
 import { type CellGrade, flagAnswer, toSuggestion } from '../grade.js';
 import type { Attempt } from '../gradebook/gradebook.js';

@@ -1,8 +1,8 @@
 /** Who gets an individual copy: a student or a group of the course's roster. */
 import { join } from 'node:path';
-import { groupBy } from '../../util/collections.js';
-import { ArgumentError } from '../../util/errors.js';
-import { formatList } from '../../util/format-text.js';
+import { groupBy } from '../../util/algorithms/collections.js';
+import { ArgumentError } from '../../util/arguments/errors.js';
+import { formatList } from '../../util/text/format-text.js';
 import { readCourseSettings } from '../settings/course-settings.node.js';
 import { readRoster } from '../submissions/roster.node.js';
 import type { RosterEntry } from '../submissions/roster-entries.js';

@@ -5,7 +5,7 @@ import { INDIVIDUAL_RUBRIC } from '../../assignments/problems/homework.js';
 import { escapeMarkup, formatQuantity } from '../../figures/core/format-text.js';
 import { enableMath } from '../../jupyter/html-bundle.js';
 import { renderMessage } from '../../notebook/display-feedback.js';
-import { groupBy } from '../../util/collections.js';
+import { groupBy } from '../../util/algorithms/collections.js';
 import { listCountedFiles } from '../gradebook/counted-versions.js';
 import {
   awaitsMark,

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { crc32 } from 'node:zlib';
 import { fingerprintFileCell, isUneditedDefinitionsCell } from '../../jupyter/cell-fingerprint.js';
 import type { FileCell } from '../../jupyter/parse-ipynb.js';
-import { groupBy } from '../../util/collections.js';
+import { groupBy } from '../../util/algorithms/collections.js';
 import { compareWithHandouts, WORKBOOK } from '../handout-cells.node.js';
 import type { PlacedFile } from '../submissions/find-origins.js';
 import type { Submission } from '../submissions/find-submissions.node.js';

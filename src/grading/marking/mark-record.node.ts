@@ -1,9 +1,9 @@
 import { randomUUID } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { upgradeId } from '../../assignments/editions/editions.js';
-import { isRecord } from '../../util/argument-checks.js';
-import { writeFileAtomically } from '../../util/atomic-write.node.js';
-import { ArgumentError } from '../../util/errors.js';
+import { isRecord } from '../../util/arguments/argument-checks.js';
+import { ArgumentError } from '../../util/arguments/errors.js';
+import { writeFileAtomically } from '../../util/files/atomic-write.node.js';
 import type { RecordedGrade } from '../gradebook/changed-grades.js';
 import type { HeirFinder } from '../gradebook/follow-renames.js';
 import { formatAnswerKey, type LoggedRun, type RecordedTotal } from '../gradebook/gradebook.js';

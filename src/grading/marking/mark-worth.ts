@@ -1,5 +1,5 @@
 /** Tells the marker what a mark is worth after the late penalty. The class page runs this in the browser. */
-import { groupBy } from '../../util/collections.js';
+import { groupBy } from '../../util/algorithms/collections.js';
 import { applyLatePenalty, type LatePenalty } from '../settings/deadlines.js';
 
 export interface Worth {

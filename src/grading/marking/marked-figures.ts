@@ -8,7 +8,7 @@
  * Their fingerprint is `dSOURCE-USED-ABOVE`, where `SOURCE` is the figure's, or empty for the answer, and `ABOVE` covers all
  * of the student's earlier code. Code that uses no cell has one too, so only a mark from a release up to 1.8.0 lacks it.
  */
-import { groupBy } from '../../util/collections.js';
+import { groupBy } from '../../util/algorithms/collections.js';
 
 /** The figures of one version of an answer, as fingerprints of the form `cCELL-SOURCE-PICTURES`, and the dependencies. */
 export interface Figures {

@@ -2,12 +2,12 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { basename, dirname, join, parse } from 'node:path';
 import { formatQuantity } from '../../figures/core/format-text.js';
-import { isRecord } from '../../util/argument-checks.js';
-import { moveFile, writeFileAtomically } from '../../util/atomic-write.node.js';
-import { ArgumentError } from '../../util/errors.js';
-import { formatList } from '../../util/format-text.js';
-import { ignoreInGit } from '../../util/ignore-in-git.node.js';
-import { isWithin } from '../../util/same-file.node.js';
+import { isRecord } from '../../util/arguments/argument-checks.js';
+import { ArgumentError } from '../../util/arguments/errors.js';
+import { moveFile, writeFileAtomically } from '../../util/files/atomic-write.node.js';
+import { ignoreInGit } from '../../util/files/ignore-in-git.node.js';
+import { isWithin } from '../../util/files/same-file.node.js';
+import { formatList } from '../../util/text/format-text.js';
 import { parseEditedJson } from '../settings/course-json.node.js';
 import { editOverrides } from '../settings/edit-overrides.js';
 import { addByteOrderMark } from '../settings/override-rows.js';

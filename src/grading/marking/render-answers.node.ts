@@ -1,7 +1,7 @@
 import { toRecord } from '../../jupyter/parse-ipynb.js';
-import type { Fields } from '../../util/argument-checks.js';
-import { memoize } from '../../util/memoize.js';
-import { loadOptional } from '../../util/optional-dependency.node.js';
+import { memoize } from '../../util/algorithms/memoize.js';
+import type { Fields } from '../../util/arguments/argument-checks.js';
+import { loadOptional } from '../../util/package/optional-dependency.node.js';
 import { drawMissingPicture } from '../../widgets/missing-pictures.js';
 import { type Gradebook, type GradebookRow, isWrongCode } from '../gradebook/gradebook.js';
 import { renderList } from '../gradebook/html-page.js';

@@ -1,6 +1,7 @@
 /** What the teacher needs in order to mark an answer. */
-import type { Fields } from '../../util/argument-checks.js';
-import { distinct } from '../../util/collections.js';
+
+import { distinct } from '../../util/algorithms/collections.js';
+import type { Fields } from '../../util/arguments/argument-checks.js';
 import type { Standing, VersionLateness } from './mark-worth.js';
 import { type Figures, omitFigures, scoreVersion } from './marked-figures.js';
 

@@ -7,7 +7,7 @@ import {
 import { isUneditedNote } from '../../jupyter/cell-fingerprint.js';
 import { isPlayed } from '../../jupyter/notebook.js';
 import { type FileCell, joinLines, toRecord } from '../../jupyter/parse-ipynb.js';
-import type { Fields } from '../../util/argument-checks.js';
+import type { Fields } from '../../util/arguments/argument-checks.js';
 import { readState } from '../../widgets/standalone-html.js';
 import type { FoundWrittenAnswer } from '../written-answers.js';
 import type { ShownCell } from './review.js';

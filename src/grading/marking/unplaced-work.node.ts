@@ -7,7 +7,7 @@ import { posix } from 'node:path';
 import { ANSWER_HEADING } from '../../assignments/authoring/notebook-text.js';
 import { readGuess } from '../../jupyter/guess-line.js';
 import type { FileCell } from '../../jupyter/parse-ipynb.js';
-import { formatList } from '../../util/format-text.js';
+import { formatList } from '../../util/text/format-text.js';
 import type { CellGrade } from '../grade.js';
 import { awaitsMark, type GradebookRow, type Lateness } from '../gradebook/gradebook.js';
 import type { Submission } from '../submissions/find-submissions.node.js';

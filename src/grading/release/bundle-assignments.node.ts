@@ -1,8 +1,8 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import type { BuildFailure, Plugin } from 'esbuild';
-import { decodeUnicode } from '../../util/decode-text.js';
-import { ArgumentError } from '../../util/errors.js';
+import { ArgumentError } from '../../util/arguments/errors.js';
+import { decodeUnicode } from '../../util/text/decode-text.js';
 
 /** Source files, apart from hidden files, declarations and tests. */
 const SOURCE_FILE = /^(?!\.)(?!.*\.(d|test|spec)\.).*\.m?[jt]s$/;

@@ -2,11 +2,11 @@
 import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { isRecord } from '../../util/argument-checks.js';
-import { writeFileAtomically } from '../../util/atomic-write.node.js';
-import { groupBy } from '../../util/collections.js';
-import { ArgumentError } from '../../util/errors.js';
-import { quoteForShell } from '../../util/shell-quote.node.js';
+import { groupBy } from '../../util/algorithms/collections.js';
+import { isRecord } from '../../util/arguments/argument-checks.js';
+import { ArgumentError } from '../../util/arguments/errors.js';
+import { writeFileAtomically } from '../../util/files/atomic-write.node.js';
+import { quoteForShell } from '../../util/text/shell-quote.node.js';
 import { findCourseFolder } from '../course-checks.node.js';
 import { parseEditedJson } from '../settings/course-json.node.js';
 import { readText } from '../settings/read-text.node.js';

@@ -9,8 +9,8 @@ import {
   mapParents,
   type SyntaxNode,
 } from '../../syntax/free-variables.js';
-import { distinct } from '../../util/collections.js';
-import { ArgumentError } from '../../util/errors.js';
+import { distinct } from '../../util/algorithms/collections.js';
+import { ArgumentError } from '../../util/arguments/errors.js';
 
 /** A top-level declaration, or one member of a top-level object literal. */
 interface Part {

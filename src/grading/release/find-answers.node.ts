@@ -3,7 +3,7 @@ import { isFigureId, parseWrittenAnswer } from '../../assignments/authoring/note
 import { isInWorkbook } from '../../assignments/editions/editions.js';
 import { type Cell, getSource, type Notebook } from '../../jupyter/notebook.js';
 import { splitStatements } from '../../syntax/typescript-statements.js';
-import { groupBy } from '../../util/collections.js';
+import { groupBy } from '../../util/algorithms/collections.js';
 import { type CourseChecks, isWarmUp, listAssignments, readNumbers } from '../find-assignments.js';
 import { BY_HAND_NOTICE, pickBestGrade } from '../grade.js';
 import type { Grader } from '../grader-pool.node.js';

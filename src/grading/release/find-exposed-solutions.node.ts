@@ -3,7 +3,7 @@ import { runInNewContext } from 'node:vm';
 import { runProgram } from '../../assignments/catalog.js';
 import * as library from '../../index.js';
 import { getSource } from '../../jupyter/notebook.js';
-import { type Fields, isRecord } from '../../util/argument-checks.js';
+import { type Fields, isRecord } from '../../util/arguments/argument-checks.js';
 import { findCheck } from '../find-assignments.js';
 import { listOwnChecks, type Release } from './create-release.node.js';
 import type { Doubt } from './doubt.js';

@@ -6,8 +6,8 @@ import {
   parseWrittenAnswer,
 } from '../../assignments/authoring/notebook-text.js';
 import { type Cell, getNbgrader, getSource, type Notebook } from '../../jupyter/notebook.js';
-import { type Fields, isRecord } from '../../util/argument-checks.js';
-import { ArgumentError } from '../../util/errors.js';
+import { type Fields, isRecord } from '../../util/arguments/argument-checks.js';
+import { ArgumentError } from '../../util/arguments/errors.js';
 import { removeComments } from './markdown-prose.js';
 
 /** Other metadata is dropped: extensions store outputs, earlier sources and widget state there. */

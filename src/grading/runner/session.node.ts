@@ -1,8 +1,8 @@
 import { isNotStarted, NOT_STARTED } from '../../assignments/shared/feedback.js';
 import { LIMITS, type Limit } from '../../sandbox/limits.js';
 import { Sandbox } from '../../sandbox/quickjs-sandbox.node.js';
-import { ArgumentError } from '../../util/errors.js';
-import { formatThrown } from '../../util/user-values.js';
+import { ArgumentError } from '../../util/arguments/errors.js';
+import { formatThrown } from '../../util/arguments/user-values.js';
 import {
   type Assignment,
   type Check,

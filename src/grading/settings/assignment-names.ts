@@ -1,8 +1,8 @@
 /** In a teacher's files, a number means what it means in the course's notebooks. */
 import type { Numbered } from '../../assignments/editions/editions.js';
-import { distinct } from '../../util/collections.js';
-import { ArgumentError } from '../../util/errors.js';
-import { formatList } from '../../util/format-text.js';
+import { distinct } from '../../util/algorithms/collections.js';
+import { ArgumentError } from '../../util/arguments/errors.js';
+import { formatList } from '../../util/text/format-text.js';
 import { type CourseChecks, findId } from '../find-assignments.js';
 
 type Warn = (message: string) => void;

@@ -1,7 +1,7 @@
 import { join, resolve } from 'node:path';
-import { type Fields, formatValue, isRecord } from '../../util/argument-checks.js';
-import { formatList } from '../../util/format-text.js';
-import { expandPath } from '../../util/user-path.js';
+import { type Fields, formatValue, isRecord } from '../../util/arguments/argument-checks.js';
+import { expandPath } from '../../util/files/user-path.js';
+import { formatList } from '../../util/text/format-text.js';
 import { isComment, readCourseJson } from './course-json.node.js';
 import type { Deadlines } from './deadlines.js';
 import { isTimeZone, parseDeadline } from './parse-time.node.js';

@@ -1,9 +1,9 @@
 /** Writes marks into the text of an overrides file. The class page runs this in the browser, and the grader on its downloads. */
 
 import { dsvFormat } from 'd3-dsv';
-import { distinct, groupBy } from '../../util/collections.js';
-import { ArgumentError } from '../../util/errors.js';
-import { SEPARATOR_HINT } from '../../util/split-csv.js';
+import { distinct, groupBy } from '../../util/algorithms/collections.js';
+import { ArgumentError } from '../../util/arguments/errors.js';
+import { SEPARATOR_HINT } from '../../util/text/split-csv.js';
 import { normalizeName } from '../submissions/student-names.js';
 import {
   ALL_COLUMNS,

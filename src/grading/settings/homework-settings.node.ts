@@ -4,7 +4,7 @@ import {
   checkRecord,
   checkString,
   invalidArgument,
-} from '../../util/argument-checks.js';
+} from '../../util/arguments/argument-checks.js';
 import { isComment, readCourseJson } from './course-json.node.js';
 
 /** A generated homework, from `problems` in `course.json`. */

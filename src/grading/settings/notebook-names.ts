@@ -1,6 +1,6 @@
 /* A notebook is named in the same ways wherever the teacher types it. */
-import { ArgumentError } from '../../util/errors.js';
-import { formatList } from '../../util/format-text.js';
+import { ArgumentError } from '../../util/arguments/errors.js';
+import { formatList } from '../../util/text/format-text.js';
 import { normalizeName } from '../submissions/student-names.js';
 import type { Deadlines } from './deadlines.js';
 

@@ -1,6 +1,6 @@
 import { csvFormatRows } from 'd3-dsv';
-import { ArgumentError } from '../../util/errors.js';
-import { splitCsv } from '../../util/split-csv.js';
+import { ArgumentError } from '../../util/arguments/errors.js';
+import { splitCsv } from '../../util/text/split-csv.js';
 import { normalizeName } from '../submissions/student-names.js';
 
 export const OVERRIDE_COLUMNS = [

@@ -1,9 +1,9 @@
 import { existsSync } from 'node:fs';
 import { isDeepStrictEqual } from 'node:util';
 import { hasMoved, listHomes, listMeanings, type Numbered } from '../../assignments/editions/editions.js';
-import { formatValue } from '../../util/argument-checks.js';
-import { ArgumentError } from '../../util/errors.js';
-import { formatList } from '../../util/format-text.js';
+import { formatValue } from '../../util/arguments/argument-checks.js';
+import { ArgumentError } from '../../util/arguments/errors.js';
+import { formatList } from '../../util/text/format-text.js';
 import { type Assignment, type CourseChecks, findId } from '../find-assignments.js';
 import type { MarkRecord } from '../marking/mark-record.node.js';
 import type { Submission } from '../submissions/find-submissions.node.js';

@@ -1,4 +1,4 @@
-import { type CsvRow, findSeparator, isBlank, splitCsv } from '../../util/split-csv.js';
+import { type CsvRow, findSeparator, isBlank, splitCsv } from '../../util/text/split-csv.js';
 
 export interface Table {
   /** The rows that are not blank, with trimmed cells. */

@@ -1,6 +1,6 @@
 import { DateTime, FixedOffsetZone, IANAZone, type Zone } from 'luxon';
-import { formatValue } from '../../util/argument-checks.js';
-import { ArgumentError } from '../../util/errors.js';
+import { formatValue } from '../../util/arguments/argument-checks.js';
+import { ArgumentError } from '../../util/arguments/errors.js';
 import { WrittenTime } from './calendar.node.js';
 import type { Warn } from './read-text.node.js';
 

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
-import { decodeFile } from '../../util/decode-text.js';
-import { ArgumentError } from '../../util/errors.js';
+import { ArgumentError } from '../../util/arguments/errors.js';
+import { decodeFile } from '../../util/text/decode-text.js';
 
 /** Reports something that the teacher should know, but that does not stop grading. */
 export type Warn = (message: string) => void;

@@ -1,4 +1,4 @@
-import { groupBy } from '../../util/collections.js';
+import { groupBy } from '../../util/algorithms/collections.js';
 import { isZipName, stripExtension } from './file-names.js';
 import type { ListedFile } from './list-files.node.js';
 import { type PlatformName, parsePlatformName } from './platform-names.js';

@@ -2,7 +2,7 @@
  * A platform's download has one upload for each group, and does not list the members. Moodle names it after the group and
  * the group's id, and Canvas after the group and the id of one member.
  */
-import { groupBy } from '../../util/collections.js';
+import { groupBy } from '../../util/algorithms/collections.js';
 import type { Origin } from './find-origins.js';
 import { spellMoodleGroup } from './platform-names.js';
 import { findById, findByName, type Roster } from './roster.node.js';

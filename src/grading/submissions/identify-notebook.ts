@@ -1,5 +1,5 @@
 import type { NotebookEdition } from '../../assignments/editions/read-assignments.js';
-import { groupBy } from '../../util/collections.js';
+import { groupBy } from '../../util/algorithms/collections.js';
 import type { Assignment } from '../find-assignments.js';
 import { stripExtension } from './file-names.js';
 import type { Handout } from './handouts.node.js';

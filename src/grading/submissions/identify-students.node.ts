@@ -1,5 +1,5 @@
-import { groupBy } from '../../util/collections.js';
-import { formatList } from '../../util/format-text.js';
+import { groupBy } from '../../util/algorithms/collections.js';
+import { formatList } from '../../util/text/format-text.js';
 import type { Warn } from '../settings/read-text.node.js';
 import type { Origin } from './find-origins.js';
 import { findGroup, type Group } from './groups.node.js';

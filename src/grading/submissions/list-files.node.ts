@@ -4,7 +4,7 @@ import { resolve, sep } from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import { crc32 } from 'node:zlib';
 import yauzl from 'yauzl';
-import { ArgumentError } from '../../util/errors.js';
+import { ArgumentError } from '../../util/arguments/errors.js';
 import { isNotebookName, isZipName } from './file-names.js';
 
 /** A file among the submissions, or a folder that was not opened. It has either `read` or `problem`. */

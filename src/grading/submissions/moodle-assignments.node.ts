@@ -1,5 +1,5 @@
 /* Connects Moodle's grading worksheets with the submissions. A worksheet does not name its assignment. */
-import { groupBy } from '../../util/collections.js';
+import { groupBy } from '../../util/algorithms/collections.js';
 import type { Warn } from '../settings/read-text.node.js';
 import type { Submission } from './find-submissions.node.js';
 import type { Student, Upload } from './identify-students.node.js';

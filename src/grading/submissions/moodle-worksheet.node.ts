@@ -1,5 +1,5 @@
 /* The layout of the grading worksheet follows Moodle's mod/assign/gradingtable.php. */
-import type { CsvRow } from '../../util/split-csv.js';
+import type { CsvRow } from '../../util/text/split-csv.js';
 import { stripIntroduction } from '../settings/translate-time.node.js';
 import { splitWords } from './student-names.js';
 

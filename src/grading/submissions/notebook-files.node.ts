@@ -2,7 +2,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { basename, dirname, join, sep } from 'node:path';
 import { type FileCell, parseNotebookCells } from '../../jupyter/parse-ipynb.js';
-import { ArgumentError } from '../../util/errors.js';
+import { ArgumentError } from '../../util/arguments/errors.js';
 import { type Assignment, type CourseChecks, findAssignments, readNumbers } from '../find-assignments.js';
 import { findWrittenAnswers } from '../written-answers.js';
 import { includesWords } from './student-names.js';

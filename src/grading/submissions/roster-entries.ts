@@ -1,6 +1,6 @@
 /* Decides which rows of a roster's files are one student, and which worksheet counts if several cover one submission. */
-import { groupBy } from '../../util/collections.js';
-import { ArgumentError } from '../../util/errors.js';
+import { groupBy } from '../../util/algorithms/collections.js';
+import { ArgumentError } from '../../util/arguments/errors.js';
 import type { Warn } from '../settings/read-text.node.js';
 import type { Worksheet, WorksheetRow } from './moodle-worksheet.node.js';
 import { isSimilarName, listNameKeys, normalizeName } from './student-names.js';

@@ -1,7 +1,7 @@
-import { ArgumentError } from '../../util/errors.js';
-import { formatList } from '../../util/format-text.js';
-import { isSameFile } from '../../util/same-file.node.js';
-import type { CsvRow } from '../../util/split-csv.js';
+import { ArgumentError } from '../../util/arguments/errors.js';
+import { isSameFile } from '../../util/files/same-file.node.js';
+import { formatList } from '../../util/text/format-text.js';
+import type { CsvRow } from '../../util/text/split-csv.js';
 import { parseTable } from '../settings/parse-table.js';
 import { readText, type Warn } from '../settings/read-text.node.js';
 import type { Origin } from './find-origins.js';

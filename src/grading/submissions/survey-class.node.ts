@@ -1,6 +1,6 @@
-import { groupBy } from '../../util/collections.js';
-import { ArgumentError } from '../../util/errors.js';
-import { formatList } from '../../util/format-text.js';
+import { groupBy } from '../../util/algorithms/collections.js';
+import { ArgumentError } from '../../util/arguments/errors.js';
+import { formatList } from '../../util/text/format-text.js';
 import type { RecordedGrade } from '../gradebook/changed-grades.js';
 import { type RecalledFiles, type RecordedFile, recallFiles } from '../gradebook/recorded-files.node.js';
 import { findStandIns } from '../marking/ungraded-files.node.js';

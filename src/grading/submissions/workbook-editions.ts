@@ -8,7 +8,7 @@ import {
 } from '../../assignments/editions/read-assignments.js';
 import type { Numbering } from '../../assignments/editions/released-editions.js';
 import { fingerprintFileCell } from '../../jupyter/cell-fingerprint.js';
-import { formatList } from '../../util/format-text.js';
+import { formatList } from '../../util/text/format-text.js';
 import { type Assignment, type CourseChecks, listAssignments, readNumbers } from '../find-assignments.js';
 import type { Warn } from '../settings/read-text.node.js';
 import type { Submission } from './find-submissions.node.js';

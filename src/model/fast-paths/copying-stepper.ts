@@ -1,4 +1,4 @@
-import { countSourceUses } from '../../util/nondeterminism.js';
+import { countSourceUses } from '../../util/side-effects/nondeterminism.js';
 import type { NodeEvent } from '../event.js';
 import type { Local } from '../step/local-step.js';
 import { guardArrays } from '../step/step-limits.js';

@@ -1,6 +1,6 @@
-import { MemoryError } from '../../util/heap.js';
-import { runMuted, setInFastPath } from '../../util/mute-console.js';
-import { countSourceUses } from '../../util/nondeterminism.js';
+import { MemoryError } from '../../util/resources/heap.js';
+import { runMuted, setInFastPath } from '../../util/side-effects/mute-console.js';
+import { countSourceUses } from '../../util/side-effects/nondeterminism.js';
 import type { Action } from '../actions.js';
 import { handlerName, type NodeEvent } from '../event.js';
 import { checkDelay, type Delay, fitRound, isOneRound, type RandomDelay } from '../network.js';

@@ -1,5 +1,5 @@
-import { setInFastPath } from '../../util/mute-console.js';
-import { isThenable } from '../../util/user-values.js';
+import { isThenable } from '../../util/arguments/user-values.js';
+import { setInFastPath } from '../../util/side-effects/mute-console.js';
 import { type Action, lastAction } from '../actions.js';
 import type { NodeEvent } from '../event.js';
 import type { Context } from '../machine/call-handler.js';

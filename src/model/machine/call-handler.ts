@@ -1,7 +1,7 @@
 /** One step of a `machine`: it runs a handler that assigns and calls, and returns what a pure handler would have returned. */
 
-import { formatValue } from '../../util/argument-checks.js';
-import { isThenable } from '../../util/user-values.js';
+import { formatValue } from '../../util/arguments/argument-checks.js';
+import { isThenable } from '../../util/arguments/user-values.js';
 import { type Action, lastAction } from '../actions.js';
 import type { Delay } from '../network.js';
 import type { Self } from '../role.js';

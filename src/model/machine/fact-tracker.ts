@@ -15,8 +15,8 @@
  * `Object.defineProperty` on an existing object.
  */
 
-import { MemoryError } from '../../util/heap.js';
-import { getEngineCall, isInFastPath, runMutedInEngine } from '../../util/mute-console.js';
+import { MemoryError } from '../../util/resources/heap.js';
+import { getEngineCall, isInFastPath, runMutedInEngine } from '../../util/side-effects/mute-console.js';
 import type { Self } from '../role.js';
 import { HandlerMistake } from '../step/handler-mistakes.js';
 import { countCopiedValues, guardArrays } from '../step/step-limits.js';

@@ -1,5 +1,5 @@
-import { checkOptionNames, formatValue, invalidArgument } from '../../util/argument-checks.js';
-import { ArgumentError } from '../../util/errors.js';
+import { checkOptionNames, formatValue, invalidArgument } from '../../util/arguments/argument-checks.js';
+import { ArgumentError } from '../../util/arguments/errors.js';
 import type { Needs } from '../network-requirements.js';
 import { checkWithExample, MACHINE_EXAMPLE } from '../protocol-examples.js';
 import {

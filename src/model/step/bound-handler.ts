@@ -1,7 +1,7 @@
-import { ProtocolError } from '../../util/errors.js';
-import { MemoryError } from '../../util/heap.js';
-import { markAsCache } from '../../util/memoize.js';
-import { watchSources } from '../../util/nondeterminism.js';
+import { markAsCache } from '../../util/algorithms/memoize.js';
+import { ProtocolError } from '../../util/arguments/errors.js';
+import { MemoryError } from '../../util/resources/heap.js';
+import { watchSources } from '../../util/side-effects/nondeterminism.js';
 import type { NodeEvent } from '../event.js';
 import { findMachineOrigin } from '../machine/machine.js';
 import type { AnyRole, Self } from '../role.js';

@@ -1,9 +1,9 @@
 /** The errors for a handler that breaks a rule while it runs. */
 
-import { ProtocolError } from '../../util/errors.js';
-import { escapeControls } from '../../util/format-printed.js';
-import { getSourceKind, type SourceKind, type SourceUse } from '../../util/nondeterminism.js';
-import { formatThrown } from '../../util/user-values.js';
+import { ProtocolError } from '../../util/arguments/errors.js';
+import { formatThrown } from '../../util/arguments/user-values.js';
+import { getSourceKind, type SourceKind, type SourceUse } from '../../util/side-effects/nondeterminism.js';
+import { escapeControls } from '../../util/text/format-printed.js';
 
 /** Thrown by library code that runs as part of a handler. Its message completes "Node 2, on Vote: …". */
 export class HandlerMistake extends Error {

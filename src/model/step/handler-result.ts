@@ -1,6 +1,6 @@
-import { formatValue, suggestFraction } from '../../util/argument-checks.js';
-import { ArgumentError, ProtocolError } from '../../util/errors.js';
-import { isThenable } from '../../util/user-values.js';
+import { formatValue, suggestFraction } from '../../util/arguments/argument-checks.js';
+import { ArgumentError, ProtocolError } from '../../util/arguments/errors.js';
+import { isThenable } from '../../util/arguments/user-values.js';
 import type { Action } from '../actions.js';
 import type { Effect } from '../event.js';
 import {

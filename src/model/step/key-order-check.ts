@@ -3,7 +3,7 @@
  * A handler that can tell the difference, for example by breaking a tie with `Object.entries`, may hide a bug from the engines.
  */
 
-import { formatList } from '../../util/format-text.js';
+import { formatList } from '../../util/text/format-text.js';
 import type { Effect } from '../event.js';
 import type { Value } from '../values/value.js';
 import type { HandlerResult } from './handler-result.js';

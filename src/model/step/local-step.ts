@@ -1,5 +1,5 @@
-import { ProtocolError } from '../../util/errors.js';
-import { Recording, recordOutput, runMuted } from '../../util/mute-console.js';
+import { ProtocolError } from '../../util/arguments/errors.js';
+import { Recording, recordOutput, runMuted } from '../../util/side-effects/mute-console.js';
 import { type Effect, handlerName, type NodeEvent } from '../event.js';
 import type { System } from '../system.js';
 import { deepEqual, firstDifference, type Value } from '../values/value.js';

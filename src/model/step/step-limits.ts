@@ -1,8 +1,8 @@
 /* Stops a handler that acts in an endless loop, or whose data keeps growing, before it exhausts the heap. */
 
-import { formatCount } from '../../util/format-text.js';
-import { isHeapNearlyFull, MemoryError, measureHeap } from '../../util/heap.js';
-import { getEngineCall } from '../../util/mute-console.js';
+import { isHeapNearlyFull, MemoryError, measureHeap } from '../../util/resources/heap.js';
+import { getEngineCall } from '../../util/side-effects/mute-console.js';
+import { formatCount } from '../../util/text/format-text.js';
 import { HandlerMistake } from './handler-mistakes.js';
 
 /** The most actions of one handler call. In oral messages with 13 generals and depth 4, a node takes at most 7,920. */

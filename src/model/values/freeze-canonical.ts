@@ -1,4 +1,4 @@
-import { formatValue } from '../../util/argument-checks.js';
+import { formatValue } from '../../util/arguments/argument-checks.js';
 
 /**
  * Plain data: the type of states, messages, inputs and decisions. Values are compared structurally, so two objects with

@@ -1,4 +1,4 @@
-import { ArgumentError } from '../../util/errors.js';
+import { ArgumentError } from '../../util/arguments/errors.js';
 import { chargeCopy } from '../step/step-limits.js';
 import { freezeCanonical, NotAValue, rejectHiddenProperties, type Value } from './freeze-canonical.js';
 

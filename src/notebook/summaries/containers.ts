@@ -1,6 +1,6 @@
 /* The summary of an array or an object that holds values of the library, such as a list of samples or the result of `verify`. */
 import { getKernel } from '../../jupyter/kernel-bridge.js';
-import { formatCount } from '../../util/format-text.js';
+import { formatCount } from '../../util/text/format-text.js';
 import { isPlainObject, listFields } from './recognize.js';
 import { formatAccess, type Line, mergeCaveats, type Summary } from './summary.js';
 

@@ -6,7 +6,7 @@ import { MAX_DRAWN } from '../../figures/diagrams/space-time/scene.js';
 import { spaceTime } from '../../figures/diagrams/space-time/space-time.js';
 import { type Displayable, displaySymbol, type MimeBundle } from '../../jupyter/display.js';
 import { getKernel } from '../../jupyter/kernel-bridge.js';
-import { formatThrown } from '../../util/user-values.js';
+import { formatThrown } from '../../util/arguments/user-values.js';
 
 /** A larger diagram is unreadable, and slow to draw. */
 const LIMITS = { nodes: 12, events: 200, messages: 150 };

@@ -1,8 +1,12 @@
 /* The summaries of an experiment, a system and a role. */
-import { findChangedProtocol, hasTossingRoles, tossesInputs } from '../../engines/changed-copies.js';
+import {
+  findChangedProtocol,
+  hasTossingRoles,
+  tossesInputs,
+} from '../../engines/built-ins/changed-copies.js';
+import { getUnprovenPoint } from '../../engines/built-ins/unproven-results.js';
 import { listHandlerNames } from '../../engines/explore/diagnostics/coverage.js';
-import { getUnprovenPoint } from '../../engines/results/unproven-results.js';
-import { listSettings } from '../../engines/simulate/result-provenance.js';
+import { listSettings } from '../../engines/results/result-provenance.js';
 import type { Experiment } from '../../experiments/define-experiment.js';
 import { experiments } from '../../experiments/registry.js';
 import { formatQuantity } from '../../figures/core/format-text.js';
@@ -10,7 +14,7 @@ import { describeNested } from '../../figures/narration/describe-value.js';
 import { findRoundProtocol } from '../../model/in-rounds.js';
 import type { AnyRole } from '../../model/role.js';
 import type { Parameters, System } from '../../model/system.js';
-import { formatValue } from '../../util/argument-checks.js';
+import { formatValue } from '../../util/arguments/argument-checks.js';
 import { formatChange, formatSetting, nameSystem, type Summary } from './summary.js';
 
 export function summarizeExperiment(protocol: Experiment): Summary {

@@ -1,8 +1,9 @@
 /* The summaries of a search's verdicts, and of the rows of `tolerance`. */
-import type { ToleranceRow } from '../../engines/attacks/tolerance-rows.js';
-import { findRecordedChange } from '../../engines/changed-copies.js';
+
+import { findRecordedChange } from '../../engines/built-ins/changed-copies.js';
 import type { FuzzVerdict } from '../../engines/fuzz/fuzz.js';
 import { nameProperty } from '../../engines/question/criterion.js';
+import type { ToleranceRow } from '../../engines/tolerance/tolerance-rows.js';
 import { listTableNames } from '../../figures/diagrams/round-table/round-table.js';
 import {
   describeDoubts,
@@ -14,8 +15,8 @@ import {
   summarizeDoubts,
 } from '../../figures/narration/format-tolerance.js';
 import { tellAttack } from '../../figures/narration/tell-attack.js';
-import { groupBy } from '../../util/collections.js';
-import { searchesByVerdict } from '../../util/result-display.js';
+import { groupBy } from '../../util/algorithms/collections.js';
+import { searchesByVerdict } from '../../util/cells/result-display.js';
 import { formatSearch, selectDrawn } from '../format-search.js';
 import { formatChange, formatWarning, nameSystem, type Summary } from './summary.js';
 

@@ -1,13 +1,14 @@
 /* What a cell shows of a value, and its HTML and plain text. */
+
+import { countListedNodes } from '../../engines/results/result-provenance.js';
 import type { Run } from '../../engines/results/run-record.js';
-import { countListedNodes } from '../../engines/simulate/result-provenance.js';
 import { escapeMarkup, formatHeading, truncate } from '../../figures/core/format-text.js';
 import { displaySymbol, type MimeBundle } from '../../jupyter/display.js';
 import { disableMath, enableMath } from '../../jupyter/html-bundle.js';
 import { NEXT_CALL_CLASS, NEXT_CALL_PREFIX } from '../../jupyter/next-call.js';
 import type { Parameters } from '../../model/system.js';
-import { groupBy } from '../../util/collections.js';
-import { quoteString } from '../../util/format-text.js';
+import { groupBy } from '../../util/algorithms/collections.js';
+import { quoteString } from '../../util/text/format-text.js';
 import type { Table } from '../table.js';
 
 /** A line of plain text, or one with a formula in LaTeX between two texts. */

@@ -1,8 +1,8 @@
 /* Finds the columns of a table that are results with confidence intervals. */
-import { RANGE_ENDS, type Range } from '../../engines/compare/measure/extremes.js';
+import { RANGE_ENDS, type Range } from '../../engines/trials/extremes.js';
 import { hasRate, isEstimate } from '../../stats/confidence-interval.js';
 import { isMeasured } from '../../stats/histogram.js';
-import type { Fields } from '../../util/argument-checks.js';
+import type { Fields } from '../../util/arguments/argument-checks.js';
 
 /** A rate or a mean, by the names of its columns. */
 export interface Result {

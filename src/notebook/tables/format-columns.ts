@@ -1,10 +1,15 @@
 /* Gives a table's columns their headings, units and rounding. */
-import { RANGE_ENDS } from '../../engines/compare/measure/extremes.js';
+import { RANGE_ENDS } from '../../engines/trials/extremes.js';
 import { describeColumn, formatTitle } from '../../figures/charts/axis-titles.js';
 import { capitalize, decapitalize, isShare } from '../../figures/core/format-text.js';
-import { type Fields, formatValue, invalidArgument, suggestFraction } from '../../util/argument-checks.js';
-import { ArgumentError } from '../../util/errors.js';
-import { formatRate, roundSignificant } from '../../util/format-text.js';
+import {
+  type Fields,
+  formatValue,
+  invalidArgument,
+  suggestFraction,
+} from '../../util/arguments/argument-checks.js';
+import { ArgumentError } from '../../util/arguments/errors.js';
+import { formatRate, roundSignificant } from '../../util/text/format-text.js';
 import type { Result } from './find-results.js';
 
 /** A table as its reader sees it. Every cell is text: nothing in it is read as markup. */

@@ -1,8 +1,8 @@
 import Tinypool from 'tinypool';
 import { workerExecArgv } from '../../engines/batches/worker-exec-argv.node.js';
 import { isFileSource } from '../../loader/load-protocol.node.js';
-import { limitThreadReservation } from '../../util/address-space.js';
-import { ArgumentError } from '../../util/errors.js';
+import { ArgumentError } from '../../util/arguments/errors.js';
+import { limitThreadReservation } from '../../util/resources/address-space.js';
 import type { BatchReply, BatchRequest } from '../batch-worker.node.js';
 
 /** Simulates the batches that a queue worker receives, each in a thread. */

@@ -1,7 +1,7 @@
 import { type Action, decide, toEveryone } from '../../model/actions.js';
 import { type Role, role, type Self } from '../../model/role.js';
 import { type Voters, withVoter } from '../../model/voter-set.js';
-import { checkBoolean, checkInteger, checkOptionNames } from '../../util/argument-checks.js';
+import { checkBoolean, checkInteger, checkOptionNames } from '../../util/arguments/argument-checks.js';
 import { type Bit, isBit } from '../consensus/naive-protocols.js';
 
 /*

@@ -1,6 +1,6 @@
 /** Ed25519 has its own module so that a serialized protocol can refer to it by name. It is too large to copy. */
 import { ed25519 as curve } from '@noble/curves/ed25519.js';
-import { runUnwatched } from '../../util/nondeterminism.js';
+import { runUnwatched } from '../../util/side-effects/nondeterminism.js';
 
 /** Operations on a secret key are blinded with random numbers, which do not affect their results, so a handler may call them. */
 export const ed25519 = {

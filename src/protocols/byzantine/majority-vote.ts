@@ -11,7 +11,7 @@
 import { broadcast, decide, setTimer } from '../../model/actions.js';
 import { type Role, role } from '../../model/role.js';
 import { type Voters, withVoter } from '../../model/voter-set.js';
-import { checkNumber } from '../../util/argument-checks.js';
+import { checkNumber } from '../../util/arguments/argument-checks.js';
 import type { Bit, Vote } from '../consensus/naive-protocols.js';
 
 /** The state of a voter: its own bit, and the nodes that voted 1, including itself. */

@@ -20,7 +20,7 @@
  */
 import { type Action, decide, send, setTimer } from '../../model/actions.js';
 import { type Role, role, type Self, type Step } from '../../model/role.js';
-import { checkInteger, checkNumber } from '../../util/argument-checks.js';
+import { checkInteger, checkNumber } from '../../util/arguments/argument-checks.js';
 import type { Bit } from '../consensus/naive-protocols.js';
 import {
   createStore,

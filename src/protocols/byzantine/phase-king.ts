@@ -1,7 +1,7 @@
 import { broadcast, decide, setTimer } from '../../model/actions.js';
 import { type Role, role } from '../../model/role.js';
 import { type Voters, withVoter } from '../../model/voter-set.js';
-import { checkInteger, checkNumber } from '../../util/argument-checks.js';
+import { checkInteger, checkNumber } from '../../util/arguments/argument-checks.js';
 import type { Bit } from '../consensus/naive-protocols.js';
 
 /*

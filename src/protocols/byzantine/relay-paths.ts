@@ -1,5 +1,5 @@
-import { checkInteger } from '../../util/argument-checks.js';
-import { memoize } from '../../util/memoize.js';
+import { memoize } from '../../util/algorithms/memoize.js';
+import { checkInteger } from '../../util/arguments/argument-checks.js';
 
 /*
  * The tree of relayed orders in the Byzantine generals algorithms. An order is identified by its relay path: [0, 1, 3]

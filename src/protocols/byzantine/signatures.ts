@@ -1,7 +1,7 @@
 import { recordSignature, type Scheme, type Signing, verifySignature } from '../../model/signature-log.js';
 import { canonicalJson } from '../../model/values/value.js';
-import { checkChoice } from '../../util/argument-checks.js';
-import { memoize } from '../../util/memoize.js';
+import { memoize } from '../../util/algorithms/memoize.js';
+import { checkChoice } from '../../util/arguments/argument-checks.js';
 import { ed25519 } from './ed25519.js';
 
 /*

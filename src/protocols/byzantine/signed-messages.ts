@@ -22,7 +22,7 @@ import {
   type Step,
   wrapHandlers,
 } from '../../model/role.js';
-import { checkChoice, checkInteger, checkNumber } from '../../util/argument-checks.js';
+import { checkChoice, checkInteger, checkNumber } from '../../util/arguments/argument-checks.js';
 import type { Bit } from '../consensus/naive-protocols.js';
 import { COMMANDER, lieutenants } from './relay-paths.js';
 import { type SignatureKind, type Signing, signatureKinds, signingWith } from './signatures.js';

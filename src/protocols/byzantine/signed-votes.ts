@@ -1,5 +1,6 @@
 import type { Context } from '../../model/machine/machine.js';
 import { canonicalJson } from '../../model/values/value.js';
+import { listNodes } from '../../util/algorithms/collections.js';
 import {
   checkBoolean,
   checkChoice,
@@ -8,9 +9,8 @@ import {
   checkOptionNames,
   checkRecord,
   formatValue,
-} from '../../util/argument-checks.js';
-import { listNodes } from '../../util/collections.js';
-import { ArgumentError } from '../../util/errors.js';
+} from '../../util/arguments/argument-checks.js';
+import { ArgumentError } from '../../util/arguments/errors.js';
 import { type SignatureKind, signatureKinds, signingWith } from './signatures.js';
 
 /* Signing, counting and verifying votes, as in PBFT and Tendermint. */

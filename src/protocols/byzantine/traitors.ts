@@ -8,8 +8,13 @@ import {
   type Step,
   wrapHandlers,
 } from '../../model/role.js';
-import { checkArray, checkFunction, checkInteger, formatValue } from '../../util/argument-checks.js';
-import { ArgumentError } from '../../util/errors.js';
+import {
+  checkArray,
+  checkFunction,
+  checkInteger,
+  formatValue,
+} from '../../util/arguments/argument-checks.js';
+import { ArgumentError } from '../../util/arguments/errors.js';
 import type { Bit } from '../consensus/naive-protocols.js';
 
 /*

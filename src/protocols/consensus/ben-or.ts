@@ -12,8 +12,13 @@
 import { broadcast, decide, toEveryone, toss } from '../../model/actions.js';
 import { type Role, role, type Self, type Step } from '../../model/role.js';
 import { type Voters, withVoter } from '../../model/voter-set.js';
-import { checkBoolean, checkChoice, checkInteger, checkOptionNames } from '../../util/argument-checks.js';
-import { ArgumentError } from '../../util/errors.js';
+import {
+  checkBoolean,
+  checkChoice,
+  checkInteger,
+  checkOptionNames,
+} from '../../util/arguments/argument-checks.js';
+import { ArgumentError } from '../../util/arguments/errors.js';
 import { type Bit, readInputBit } from './naive-protocols.js';
 
 /** Phase 1 of a round: the sender's current bit. */

@@ -10,7 +10,12 @@
  */
 import { broadcast, decide, setTimer } from '../../model/actions.js';
 import { type Role, role, type Self, type Step } from '../../model/role.js';
-import { checkInteger, checkNumber, checkOptionNames, invalidArgument } from '../../util/argument-checks.js';
+import {
+  checkInteger,
+  checkNumber,
+  checkOptionNames,
+  invalidArgument,
+} from '../../util/arguments/argument-checks.js';
 
 /** A message with all values known to the sender, in ascending order. */
 export interface KnownMessage {

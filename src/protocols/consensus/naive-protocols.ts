@@ -13,7 +13,7 @@
  */
 import { type Action, decide, setTimer, toEveryone } from '../../model/actions.js';
 import { type Role, role, type Self } from '../../model/role.js';
-import { checkNumber, invalidArgument } from '../../util/argument-checks.js';
+import { checkNumber, invalidArgument } from '../../util/arguments/argument-checks.js';
 
 export type Bit = 0 | 1;
 

@@ -1,7 +1,7 @@
 import { decide, send } from '../../model/actions.js';
 import { together } from '../../model/compose-roles.js';
 import { type AnyRole, normalizeStep, role, type Self, type Step, wrapHandlers } from '../../model/role.js';
-import { checkInteger, checkNumber } from '../../util/argument-checks.js';
+import { checkInteger, checkNumber } from '../../util/arguments/argument-checks.js';
 import { Propose, type ProposeMessage, paxosNode } from '../paxos/paxos-node.js';
 import { type RaftNode, type RaftOptions, raftNode } from '../raft/raft.js';
 

@@ -1,7 +1,7 @@
 import { setTimer, toEveryone, toss } from '../../model/actions.js';
 import { type Role, role } from '../../model/role.js';
 import type { Value } from '../../model/values/value.js';
-import { checkInteger, checkNumber, checkOptionNames } from '../../util/argument-checks.js';
+import { checkInteger, checkNumber, checkOptionNames } from '../../util/arguments/argument-checks.js';
 import { Collect, type Leader, leader, type PaxosMessage, startOfRound } from './paxos.js';
 
 export interface TimedLeaderOptions {

@@ -1,8 +1,8 @@
 import { decide, send } from '../../model/actions.js';
 import { normalizeStep, type Role, role } from '../../model/role.js';
 import { type Voters, withVoter } from '../../model/voter-set.js';
-import { checkArray, checkInteger } from '../../util/argument-checks.js';
-import { ArgumentError } from '../../util/errors.js';
+import { checkArray, checkInteger } from '../../util/arguments/argument-checks.js';
+import { ArgumentError } from '../../util/arguments/errors.js';
 import { Accept, type Acceptor, acceptor, majority, type PaxosMessage } from './paxos.js';
 
 /*

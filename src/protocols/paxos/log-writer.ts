@@ -1,7 +1,7 @@
 import { send, setTimer } from '../../model/actions.js';
 import { type Role, role } from '../../model/role.js';
 import type { Value } from '../../model/values/value.js';
-import { checkInteger, checkNumber, checkOptionNames } from '../../util/argument-checks.js';
+import { checkInteger, checkNumber, checkOptionNames } from '../../util/arguments/argument-checks.js';
 import { Append, type AppendMessage } from './replicated-log.js';
 
 export interface WritingOptions {

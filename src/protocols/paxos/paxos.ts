@@ -33,7 +33,7 @@
 import { cancelTimer, decide, send, setTimer, toEveryone } from '../../model/actions.js';
 import { type Role, role, type Self, type Step } from '../../model/role.js';
 import type { Value } from '../../model/values/value.js';
-import { checkFunction, checkInteger, checkNumber } from '../../util/argument-checks.js';
+import { checkFunction, checkInteger, checkNumber } from '../../util/arguments/argument-checks.js';
 
 /** A proposal that an acceptor has accepted: its round and value. */
 export interface Accepted {

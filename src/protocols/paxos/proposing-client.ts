@@ -1,7 +1,7 @@
 import { send, setTimer } from '../../model/actions.js';
 import { type Role, role } from '../../model/role.js';
 import type { Value } from '../../model/values/value.js';
-import { checkArray, checkNumber } from '../../util/argument-checks.js';
+import { checkArray, checkNumber } from '../../util/arguments/argument-checks.js';
 import { Propose, type ProposeMessage } from './paxos-node.js';
 
 /**

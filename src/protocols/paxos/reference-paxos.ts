@@ -1,7 +1,7 @@
 import { decide, send } from '../../model/actions.js';
 import { type Role, role, type Self } from '../../model/role.js';
 import { type Voters, withVoter } from '../../model/voter-set.js';
-import { checkChoice, checkInteger } from '../../util/argument-checks.js';
+import { checkChoice, checkInteger } from '../../util/arguments/argument-checks.js';
 import { Accept, type Accepted, type Acceptor, Begin, Collect, Last, type PaxosMessage } from './paxos.js';
 
 /*

@@ -3,7 +3,12 @@ import { type Delay, parseDelay, uniform } from '../../model/network.js';
 import { type Role, role, type Self, type Step } from '../../model/role.js';
 import { deepEqual, type Value } from '../../model/values/value.js';
 import { type Voters, withVoter } from '../../model/voter-set.js';
-import { checkChoice, checkInteger, checkNumber, checkOptionNames } from '../../util/argument-checks.js';
+import {
+  checkChoice,
+  checkInteger,
+  checkNumber,
+  checkOptionNames,
+} from '../../util/arguments/argument-checks.js';
 import { majority } from '../paxos/paxos.js';
 import {
   contains,

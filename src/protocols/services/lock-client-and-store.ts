@@ -1,6 +1,11 @@
 import { send, setTimer } from '../../model/actions.js';
 import { type Role, role } from '../../model/role.js';
-import { checkFunction, checkInteger, checkNumber, checkOptionNames } from '../../util/argument-checks.js';
+import {
+  checkFunction,
+  checkInteger,
+  checkNumber,
+  checkOptionNames,
+} from '../../util/arguments/argument-checks.js';
 import { type AnswerMessage, Ask, type AskMessage } from './service-interface.js';
 
 /*

@@ -1,7 +1,7 @@
 import { send } from '../../model/actions.js';
 import { type Role, role } from '../../model/role.js';
 import { checkPlainValue, type Value } from '../../model/values/value.js';
-import { checkArray } from '../../util/argument-checks.js';
+import { checkArray } from '../../util/arguments/argument-checks.js';
 import { checkInitiators, createInitiatorTimers, type Initiator } from '../initiator-timers.js';
 import { Ask, type AskMessage } from './service-interface.js';
 

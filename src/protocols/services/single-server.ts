@@ -2,7 +2,7 @@ import { send } from '../../model/actions.js';
 import { type Role, role } from '../../model/role.js';
 import { checkSequentialObject, type SequentialObject } from '../../model/sequential-object.js';
 import type { Value } from '../../model/values/value.js';
-import { checkInteger } from '../../util/argument-checks.js';
+import { checkInteger } from '../../util/arguments/argument-checks.js';
 import {
   type AnswerMessage,
   type AskMessage,

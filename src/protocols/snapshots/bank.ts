@@ -1,7 +1,12 @@
 import { type Action, send, setTimer, toss } from '../../model/actions.js';
 import { type Role, role, type Self } from '../../model/role.js';
-import { checkArray, checkInteger, checkNumber, checkOptionNames } from '../../util/argument-checks.js';
-import { ArgumentError } from '../../util/errors.js';
+import {
+  checkArray,
+  checkInteger,
+  checkNumber,
+  checkOptionNames,
+} from '../../util/arguments/argument-checks.js';
+import { ArgumentError } from '../../util/arguments/errors.js';
 import { checkTopology, type Topology } from '../topology.js';
 
 /*

@@ -1,6 +1,6 @@
 import type { Action } from '../../model/actions.js';
 import { type AnyHandler, type AnyRole, mapHandlers, normalizeStep, type Role } from '../../model/role.js';
-import { checkChoice } from '../../util/argument-checks.js';
+import { checkChoice } from '../../util/arguments/argument-checks.js';
 import { initiatorTimerName } from '../initiator-timers.js';
 import {
   type MarkerMessage,

@@ -1,6 +1,6 @@
 import { type Action, send, setTimer } from '../../model/actions.js';
 import { type Role, role, type Self } from '../../model/role.js';
-import { checkInteger, checkNumber, checkOptionNames } from '../../util/argument-checks.js';
+import { checkInteger, checkNumber, checkOptionNames } from '../../util/arguments/argument-checks.js';
 
 /*
  * A sample computation for snapshots: the dining philosophers, by message passing. Node i owns fork i and also needs

@@ -1,7 +1,7 @@
 import { send, setTimer } from '../../model/actions.js';
 import { type Role, role } from '../../model/role.js';
-import { checkInteger, checkNumber, checkOptionNames } from '../../util/argument-checks.js';
-import { ArgumentError } from '../../util/errors.js';
+import { checkInteger, checkNumber, checkOptionNames } from '../../util/arguments/argument-checks.js';
+import { ArgumentError } from '../../util/arguments/errors.js';
 import { checkTopology, type Topology } from '../topology.js';
 
 /*

@@ -1,6 +1,6 @@
 import { send, setTimer } from '../../model/actions.js';
 import { type Role, role } from '../../model/role.js';
-import { checkInteger, checkNumber, checkOptionNames } from '../../util/argument-checks.js';
+import { checkInteger, checkNumber, checkOptionNames } from '../../util/arguments/argument-checks.js';
 import { checkTopology, type Topology } from '../topology.js';
 
 /*

@@ -9,7 +9,7 @@ import {
   wrapRecover,
 } from '../../model/role.js';
 import type { Value } from '../../model/values/value.js';
-import { ArgumentError } from '../../util/errors.js';
+import { ArgumentError } from '../../util/arguments/errors.js';
 import type { Topology } from '../topology.js';
 
 export type WrapperStep<Me> = readonly [Me, ...Action[]];

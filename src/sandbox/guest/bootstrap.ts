@@ -8,7 +8,7 @@ import './globals.js';
 
 import { withStandIns } from '../../assignments/shared/stand-ins.js';
 import { type SignatureWatcher, watchSignatures } from '../../model/signature-log.js';
-import { keepSourcesWrapped, type SourceUse, watchSources } from '../../util/nondeterminism.js';
+import { keepSourcesWrapped, type SourceUse, watchSources } from '../../util/side-effects/nondeterminism.js';
 import { DEFINE_STEP, type SentNode } from '../round-format.js';
 import { bindImports, pollCell, startCell } from './cells.js';
 import { markMissingBuiltIns } from './globals.js';

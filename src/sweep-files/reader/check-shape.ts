@@ -1,7 +1,7 @@
 /* Checks the shape of a CSV file's header and rows. */
-import { formatValue } from '../../util/argument-checks.js';
-import { ArgumentError } from '../../util/errors.js';
-import { type CsvRow, isBlank } from '../../util/split-csv.js';
+import { formatValue } from '../../util/arguments/argument-checks.js';
+import { ArgumentError } from '../../util/arguments/errors.js';
+import { type CsvRow, isBlank } from '../../util/text/split-csv.js';
 
 export function checkHeadings(file: string, { line }: CsvRow, headings: readonly string[]): void {
   const seen = new Set<string>();

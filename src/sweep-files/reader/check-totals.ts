@@ -1,6 +1,6 @@
 /* A row of totals below a table would be plotted as one more run. */
-import { sum } from '../../util/collections.js';
-import { ArgumentError } from '../../util/errors.js';
+import { sum } from '../../util/algorithms/collections.js';
+import { ArgumentError } from '../../util/arguments/errors.js';
 import type { TextTable } from './find-table.js';
 
 /** Spreadsheets leave the label empty, or use one of these. Locust writes 'Aggregated'. */

@@ -1,9 +1,10 @@
 /* Finds the header and the rows in a CSV file whose columns are not known in advance. */
-import { formatValue } from '../../util/argument-checks.js';
-import { groupBy } from '../../util/collections.js';
-import { ArgumentError } from '../../util/errors.js';
-import { type CsvRow, findSeparator, isBlank, LINE_ENDING, splitCsv } from '../../util/split-csv.js';
-import { printWarning } from '../../util/warn-in-cell.js';
+
+import { groupBy } from '../../util/algorithms/collections.js';
+import { formatValue } from '../../util/arguments/argument-checks.js';
+import { ArgumentError } from '../../util/arguments/errors.js';
+import { printWarning } from '../../util/cells/warn-in-cell.js';
+import { type CsvRow, findSeparator, isBlank, LINE_ENDING, splitCsv } from '../../util/text/split-csv.js';
 import { nameFreeColumn, unescapeFormula } from '../format-csv.js';
 import { checkFieldCount, checkHeadings } from './check-shape.js';
 import { parseNumber } from './parse-number.js';

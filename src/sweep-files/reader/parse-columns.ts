@@ -1,6 +1,6 @@
 /* Gives each column of a CSV file one type: numbers, booleans or text. */
-import { formatValue } from '../../util/argument-checks.js';
-import { ArgumentError } from '../../util/errors.js';
+import { formatValue } from '../../util/arguments/argument-checks.js';
+import { ArgumentError } from '../../util/arguments/errors.js';
 import type { TextCell, TextColumn, TextTable } from './find-table.js';
 import { parseNumber } from './parse-number.js';
 

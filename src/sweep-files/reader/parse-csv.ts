@@ -1,6 +1,6 @@
-import { formatValue } from '../../util/argument-checks.js';
-import { ArgumentError } from '../../util/errors.js';
-import { type CsvRow, findSeparator, isBlank, splitCsv } from '../../util/split-csv.js';
+import { formatValue } from '../../util/arguments/argument-checks.js';
+import { ArgumentError } from '../../util/arguments/errors.js';
+import { type CsvRow, findSeparator, isBlank, splitCsv } from '../../util/text/split-csv.js';
 import { parseHeading, RESULTS } from '../columns.js';
 import { unescapeFormula } from '../format-csv.js';
 import { checkFieldCount, checkHeadings } from './check-shape.js';

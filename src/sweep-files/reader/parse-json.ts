@@ -1,6 +1,6 @@
 import { checkUnproven } from '../../experiments/define-experiment.js';
-import { type Fields, formatValue, isRecord } from '../../util/argument-checks.js';
-import { ArgumentError } from '../../util/errors.js';
+import { type Fields, formatValue, isRecord } from '../../util/arguments/argument-checks.js';
+import { ArgumentError } from '../../util/arguments/errors.js';
 import { listHeadings } from '../format-csv.js';
 import type { Provenance } from '../tabulate-sweep.js';
 import { type Cell, createLayout, RESTORE, type Table } from './raw-table.js';

@@ -1,4 +1,4 @@
-import { ArgumentError } from '../../util/errors.js';
+import { ArgumentError } from '../../util/arguments/errors.js';
 import { checkProvenance, createTable, parseJson } from './parse-json.js';
 import { RESTORE, type Table } from './raw-table.js';
 

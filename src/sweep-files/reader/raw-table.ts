@@ -1,6 +1,6 @@
-import { formatValue } from '../../util/argument-checks.js';
-import { ArgumentError } from '../../util/errors.js';
-import { quoteString } from '../../util/format-text.js';
+import { formatValue } from '../../util/arguments/argument-checks.js';
+import { ArgumentError } from '../../util/arguments/errors.js';
+import { quoteString } from '../../util/text/format-text.js';
 import type { Provenance } from '../tabulate-sweep.js';
 
 /** A number where the format has types; otherwise text, which is '' for an empty cell. */

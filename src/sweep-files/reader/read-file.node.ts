@@ -1,4 +1,4 @@
-import { ArgumentError } from '../../util/errors.js';
+import { ArgumentError } from '../../util/arguments/errors.js';
 
 /** Of .xlsx, .ods and .numbers, and of .xls. */
 const WORKBOOK_SIGNATURES = ['PK\x03\x04', '\xD0\xCF\x11\xE0'];

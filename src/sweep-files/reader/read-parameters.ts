@@ -1,5 +1,5 @@
-import { formatValue } from '../../util/argument-checks.js';
-import { ArgumentError } from '../../util/errors.js';
+import { formatValue } from '../../util/arguments/argument-checks.js';
+import { ArgumentError } from '../../util/arguments/errors.js';
 import { formatParameterHeading, parseHeading } from '../columns.js';
 import { isRoundedFrom, parseNumber } from './parse-number.js';
 import {

@@ -4,8 +4,8 @@ import { type TextBlock, wrapText } from '../../figures/core/text-layout.js';
 import { applyTheme, FAINT, HAIRLINE, pixelCanvas, seriesStyle, WIDTH } from '../../figures/core/theme.js';
 import type { Choice } from '../../play/next-choices.js';
 import type { Stage, StageNode } from '../../play/stage-view-model.js';
-import { groupBy } from '../../util/collections.js';
-import { formatList } from '../../util/format-text.js';
+import { groupBy } from '../../util/algorithms/collections.js';
+import { formatList } from '../../util/text/format-text.js';
 import { formatCaption } from './status-text.js';
 
 /** In pixels. */

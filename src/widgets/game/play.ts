@@ -1,4 +1,4 @@
-import { isInRounds, NoProof } from '../../engines/attacks/rounds/round-model.js';
+import { isInRounds, NoProof } from '../../engines/question/round-model.js';
 import type { Run } from '../../engines/simulate/run.js';
 import { checkMoves, type Move } from '../../engines/state-space/moves.js';
 import { replay } from '../../engines/state-space/replay.js';
@@ -10,9 +10,9 @@ import { linkOf, movesOf } from '../../play/move-link.js';
 import { type ChallengeInfo, type SavedGame, saveGame } from '../../play/saved-game.js';
 import { stageOf } from '../../play/stage-view-model.js';
 import { writeScript } from '../../play/write-script.js';
-import { checkChoice, checkOptionNames, isRecord } from '../../util/argument-checks.js';
-import { ArgumentError, ProtocolError } from '../../util/errors.js';
-import { silenceHandlers } from '../../util/mute-console.js';
+import { checkChoice, checkOptionNames, isRecord } from '../../util/arguments/argument-checks.js';
+import { ArgumentError, ProtocolError } from '../../util/arguments/errors.js';
+import { silenceHandlers } from '../../util/side-effects/mute-console.js';
 import { gameScripts } from '../game-scripts.js';
 import { isTableChallenge, tableChallenges } from '../rounds/generals-challenges.js';
 import { asksForTableWithLoss, playTable } from '../rounds/open-table.js';

@@ -6,8 +6,8 @@ import type { Game } from '../../play/game.js';
 import { restoreSystem } from '../../play/record-handler-results.js';
 import { restoreGame, type SavedGame } from '../../play/saved-game.js';
 import { stageOf } from '../../play/stage-view-model.js';
-import { checkInteger } from '../../util/argument-checks.js';
-import { silenceHandlers } from '../../util/mute-console.js';
+import { checkInteger } from '../../util/arguments/argument-checks.js';
+import { silenceHandlers } from '../../util/side-effects/mute-console.js';
 import { drawOpening } from './opening-figure.js';
 
 /** Draws the run of a game, in the game's own words. */

@@ -1,6 +1,6 @@
 import type { Bit } from '../../protocols/consensus/naive-protocols.js';
-import { checkArray, checkInteger } from '../../util/argument-checks.js';
-import { ArgumentError } from '../../util/errors.js';
+import { checkArray, checkInteger } from '../../util/arguments/argument-checks.js';
+import { ArgumentError } from '../../util/arguments/errors.js';
 import { listLoyal, type OrdersPlan } from './order-tree.js';
 
 /**

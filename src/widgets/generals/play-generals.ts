@@ -1,6 +1,6 @@
 import { type Displayable, displaySymbol } from '../../jupyter/display.js';
 import type { Bit } from '../../protocols/consensus/naive-protocols.js';
-import { checkOptionNames } from '../../util/argument-checks.js';
+import { checkOptionNames } from '../../util/arguments/argument-checks.js';
 import { gameScripts } from '../game-scripts.js';
 import { embedState } from '../standalone-html.js';
 import { snapshotWidget } from '../widget-state-snapshot.js';

@@ -1,6 +1,6 @@
 import { formatQuantity } from '../../figures/core/format-text.js';
 import type { RoundHint } from '../../play/rounds/round-game.js';
-import { formatList } from '../../util/format-text.js';
+import { formatList } from '../../util/text/format-text.js';
 import type { RoundsState } from './widget-state.js';
 
 export function describeHint(

@@ -1,14 +1,15 @@
 /* Turns the arguments of `play`, or an attack, into a game in rounds. */
-import { isInRounds, NoProof } from '../../engines/attacks/rounds/round-model.js';
-import { poseRoundProblem, type ToleranceOptions } from '../../engines/attacks/tolerance.js';
+
 import { attackRecords } from '../../engines/fuzz/timed/attack-record.js';
+import { isInRounds, NoProof } from '../../engines/question/round-model.js';
+import { runSystems } from '../../engines/results/result-provenance.js';
 import type { Run } from '../../engines/results/run-record.js';
-import { runSystems } from '../../engines/simulate/result-provenance.js';
 import {
   BUILT_IN_PROPERTIES,
   checkProperties,
   judgesOutcomes,
 } from '../../engines/state-space/properties.js';
+import { poseRoundProblem, type ToleranceOptions } from '../../engines/tolerance/tolerance.js';
 import { resolveNodeNames } from '../../figures/core/check-arguments.js';
 import { readHistory } from '../../figures/diagrams/round-table/round-history.js';
 import { checkSystem, isSystem, type System } from '../../model/system.js';
@@ -16,6 +17,7 @@ import { deepEqual, type Value } from '../../model/values/value.js';
 import { findPosition } from '../../play/rounds/convert-runs.js';
 import { isAllowed, type RoundRules } from '../../play/rounds/position.js';
 import { RoundGame } from '../../play/rounds/round-game.js';
+import { listNodes } from '../../util/algorithms/collections.js';
 import {
   checkBoolean,
   checkInteger,
@@ -23,9 +25,8 @@ import {
   checkString,
   invalidArgument,
   isRecord,
-} from '../../util/argument-checks.js';
-import { listNodes } from '../../util/collections.js';
-import { ArgumentError } from '../../util/errors.js';
+} from '../../util/arguments/argument-checks.js';
+import { ArgumentError } from '../../util/arguments/errors.js';
 import type { Play, PlayOptions } from '../game/play-types.js';
 import { isTableLink, parseTableLink, playRounds, type TableSetup } from './play-rounds.js';
 

@@ -1,8 +1,8 @@
-import { removeAdvice } from '../../engines/results/unproven-results.js';
+import { removeAdvice } from '../../engines/built-ins/unproven-results.js';
 import { Figure } from '../../figures/core/figure.js';
 import { escapeMarkup } from '../../figures/core/format-text.js';
 import { applyTheme, FAINT, HAIRLINE, LINE, MARKER, seriesStyle } from '../../figures/core/theme.js';
-import { formatShortPercent } from '../../util/format-text.js';
+import { formatShortPercent } from '../../util/text/format-text.js';
 
 /** The precomputed curves for all slider positions. */
 export interface Curves {

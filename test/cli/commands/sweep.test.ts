@@ -5,10 +5,10 @@ import { join } from 'node:path';
 import { csvFormat, csvParse } from 'd3-dsv';
 import { parquetMetadata, parquetReadObjects } from 'hyparquet';
 import { afterAll, describe, expect, it } from 'vitest';
-import { range, sweep } from '../../../src/engines/simulate/sweep.js';
+import { range, sweep } from '../../../src/engines/sweep/sweep.js';
 import { paxosRound } from '../../../src/experiments/paxos/paxos.js';
 import { parseRecorded } from '../../../src/sweep-files/load-sweep.node.js';
-import { quoteForShell } from '../../../src/util/shell-quote.node.js';
+import { quoteForShell } from '../../../src/util/text/shell-quote.node.js';
 import { called, quorumlab } from '../run-cli.js';
 
 const folder = mkdtempSync(join(tmpdir(), 'quorumlab-sweep-'));

@@ -8,10 +8,10 @@ import { execFileSync } from 'node:child_process';
 import { createServer } from 'node:net';
 import fc from 'fast-check';
 import { afterEach, expect, test } from 'vitest';
-import { serializeClosure } from '../../../dist/engines/batches/serializer/closure-serializer.node.js';
-import { importProgram } from '../../../dist/engines/batches/serializer/library-modules.js';
-import { listWorkerNames } from '../../../dist/engines/batches/serializer/library-names.node.js';
-import { SerializationError } from '../../../dist/engines/batches/serializer/serialization-error.js';
+import { serializeClosure } from '../../../dist/engines/closures/closure-serializer.node.js';
+import { importProgram } from '../../../dist/engines/closures/library-modules.js';
+import { listWorkerNames } from '../../../dist/engines/closures/library-names.node.js';
+import { SerializationError } from '../../../dist/engines/closures/serialization-error.js';
 import { countOutcomes } from '../../../dist/engines/simulate/count-outcomes.js';
 import { experiments, recorded, sample, solve } from '../../../dist/index.js';
 import { ed25519 } from '../../../dist/protocols/byzantine/ed25519.js';
@@ -179,8 +179,8 @@ test.each(Object.entries(REFUSED))(
 
 test('preserves the strict mode of a function defined in an ES module', () => {
   const script = `
-    import { serializeClosure } from './dist/engines/batches/serializer/closure-serializer.node.js';
-    import { importProgram } from './dist/engines/batches/serializer/library-modules.js';
+    import { serializeClosure } from './dist/engines/closures/closure-serializer.node.js';
+    import { importProgram } from './dist/engines/closures/library-modules.js';
     const held = { f(n) { n = 0; try { Object.freeze(this).q = 1; } catch { return arguments[0]; } } };
     process.stdout.write(String((await importProgram(serializeClosure(held).program)).f(3)));`;
   const printed = execFileSync(process.execPath, ['--input-type=module', '-e', script], { cwd: root });

@@ -3,7 +3,7 @@ import { expect, test, vi } from 'vitest';
 import type { TrialRange } from '../../../dist/engines/batches/batch-planner.js';
 import { type BatchTask, runWithWorkers } from '../../../dist/engines/batches/sync-driver.js';
 import { broadcast, measure, paxosRound, role, sample, sweep, system } from '../../../dist/index.js';
-import { drain } from '../../../dist/util/drain-generator.js';
+import { drain } from '../../../dist/util/algorithms/drain-generator.js';
 import { waitForWorkers } from './wait-for-workers.js';
 
 const runRanges = <Result>(counter: BatchTask<Result>, ranges: TrialRange[], workers: number) =>

@@ -3,7 +3,7 @@
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { specifications } from '../../../src/engines/specification.js';
+import { specifications } from '../../../src/engines/built-ins/specification.js';
 import { experiments } from '../../../src/experiments/index.js';
 import {
   always,

@@ -1,8 +1,8 @@
 // @module-tag long
 import { expect, test } from 'vitest';
-import { TrialRunner } from '../../../src/engines/compare/measure/trials.js';
 import { resolveSettings } from '../../../src/engines/compare/options.js';
-import { setUp } from '../../../src/engines/compare/setup/set-up.js';
+import { setUp } from '../../../src/engines/trials/set-up.js';
+import { TrialRunner } from '../../../src/engines/trials/trials.js';
 import { compare, run, system, termination } from '../../../src/index.js';
 import { addForRelease } from '../../support/release-tier.js';
 import { waiting } from '../models/waiting.js';

@@ -1,16 +1,16 @@
 // @module-tag long
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { deferTable, RoundTrials } from '../../../src/engines/compare/measure/rounds/round-trials.js';
-import type { Script, Trial } from '../../../src/engines/compare/measure/scenario.js';
-import { TrialRunner } from '../../../src/engines/compare/measure/trials.js';
 import { resolveSettings } from '../../../src/engines/compare/options.js';
-import { type Setup, setUp } from '../../../src/engines/compare/setup/set-up.js';
+import { deferTable, RoundTrials } from '../../../src/engines/trials/rounds/round-trials.js';
+import type { Script, Trial } from '../../../src/engines/trials/scenario.js';
+import { type Setup, setUp } from '../../../src/engines/trials/set-up.js';
+import { TrialRunner } from '../../../src/engines/trials/trials.js';
 import * as library from '../../../src/index.js';
 import { fitRound } from '../../../src/model/network.js';
 import type { System } from '../../../src/model/system.js';
 import { freezeCanonical } from '../../../src/model/values/freeze-canonical.js';
-import { drain } from '../../../src/util/drain-generator.js';
+import { drain } from '../../../src/util/algorithms/drain-generator.js';
 import { chooseByTier } from '../../support/release-tier.js';
 import { requireCases } from '../../support/require-cases.js';
 import { defineProtocol, type RoundTraits, roundTraits } from './generated-rounds.js';

@@ -12,7 +12,7 @@ import {
   sweep,
   system,
 } from '../../../src/index.js';
-import { ArgumentError } from '../../../src/util/errors.js';
+import { ArgumentError } from '../../../src/util/arguments/errors.js';
 import { chooseByTier, runsReleaseTier } from '../../support/release-tier.js';
 import { captureWarnings } from './protocols.js';
 

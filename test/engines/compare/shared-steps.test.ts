@@ -2,13 +2,13 @@
 // @module-tag long
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { deferCache, type GetCache, shareCache } from '../../../src/engines/compare/measure/known-steps.js';
-import { TrialRunner } from '../../../src/engines/compare/measure/trials.js';
+import { buildSystem } from '../../../src/engines/builders/build-system.js';
 import { type ComparedProtocol, resolveSettings } from '../../../src/engines/compare/options.js';
-import { buildSystem } from '../../../src/engines/compare/setup/build-system.js';
-import { type Setup, setUp } from '../../../src/engines/compare/setup/set-up.js';
 import type { Cast } from '../../../src/engines/fuzz/timed/arena.js';
 import { StepCache } from '../../../src/engines/simulate/step-cache.js';
+import { deferCache, type GetCache, shareCache } from '../../../src/engines/trials/known-steps.js';
+import { type Setup, setUp } from '../../../src/engines/trials/set-up.js';
+import { TrialRunner } from '../../../src/engines/trials/trials.js';
 import { experiments } from '../../../src/experiments/registry.js';
 import {
   compare,

@@ -1,19 +1,19 @@
 // @module-tag long
 import { expect, test } from 'vitest';
-import { createProblem } from '../../../src/engines/compare/measure/attack-trials.js';
 import { resolveSettings } from '../../../src/engines/compare/options.js';
-import { CachedTrials } from '../../../src/engines/compare/search/scripts/cached-trials.js';
-import { collectWords } from '../../../src/engines/compare/search/scripts/collect-words.js';
-import { Lockstep } from '../../../src/engines/compare/search/scripts/lockstep.js';
-import { StoredRuns } from '../../../src/engines/compare/search/scripts/stored-runs.js';
-import { WholeRuns } from '../../../src/engines/compare/search/scripts/whole-runs.js';
-import { setUp } from '../../../src/engines/compare/setup/set-up.js';
 import { Pacer } from '../../../src/engines/fuzz/pacer.js';
 import { Arena } from '../../../src/engines/fuzz/timed/arena.js';
 import { judgesOutcomes } from '../../../src/engines/state-space/properties.js';
 import { Random } from '../../../src/engines/state-space/random.js';
+import { createProblem } from '../../../src/engines/trials/attack-trials.js';
+import { setUp } from '../../../src/engines/trials/set-up.js';
+import { CachedTrials } from '../../../src/engines/worst-case/scripts/cached-trials.js';
+import { collectWords } from '../../../src/engines/worst-case/scripts/collect-words.js';
+import { Lockstep } from '../../../src/engines/worst-case/scripts/lockstep.js';
+import { StoredRuns } from '../../../src/engines/worst-case/scripts/stored-runs.js';
+import { WholeRuns } from '../../../src/engines/worst-case/scripts/whole-runs.js';
 import { type End, inRounds, machine, type System, system } from '../../../src/index.js';
-import { drain } from '../../../src/util/drain-generator.js';
+import { drain } from '../../../src/util/algorithms/drain-generator.js';
 import { chooseByTier } from '../../support/release-tier.js';
 import { requireCases } from '../../support/require-cases.js';
 import { SEED } from '../../support/seed.js';

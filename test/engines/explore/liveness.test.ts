@@ -24,7 +24,7 @@ import {
   toss,
   twoGenerals,
 } from '../../../src/index.js';
-import { stronglyConnectedComponents } from '../../../src/util/strongly-connected-components.js';
+import { stronglyConnectedComponents } from '../../../src/util/algorithms/strongly-connected-components.js';
 import { chooseByTier } from '../../support/release-tier.js';
 import { exploreAsWritten } from './explore-as-written.js';
 import { randomCase } from './random-protocols.js';

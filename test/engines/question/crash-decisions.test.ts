@@ -1,7 +1,7 @@
 /** With the strategy 'crash', a node keeps every decision that comes before its crash. */
 // @module-tag long
 import { describe, expect, test } from 'vitest';
-import { poseRoundProblem } from '../../../src/engines/attacks/tolerance.js';
+import { poseRoundProblem } from '../../../src/engines/tolerance/tolerance.js';
 import {
   attackIn,
   type Context,

@@ -1,7 +1,7 @@
 /** Spelling out what was checked anyway never turns a broken protocol into a silent proof, and a result says what it leaves out. */
 // @module-tag long
 import { describe, expect, test } from 'vitest';
-import { poseRoundProblem } from '../../../src/engines/attacks/tolerance.js';
+import { poseRoundProblem } from '../../../src/engines/tolerance/tolerance.js';
 import {
   always,
   atEnd,

@@ -1,7 +1,7 @@
 /** `tolerance`, `compare` and the table's hint give the verdicts of the literature, and restating a protocol proves nothing new. */
 // @module-tag long
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
-import { poseRoundProblem } from '../../../src/engines/attacks/tolerance.js';
+import { poseRoundProblem } from '../../../src/engines/tolerance/tolerance.js';
 import {
   ArgumentError,
   always,

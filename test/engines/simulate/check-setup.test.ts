@@ -1,7 +1,7 @@
 /** Mistakes in a user's system that would give plausible rates are refused, or get a warning if they may be intended. */
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { sample } from '../../../src/engines/simulate/sample.js';
-import { sweep } from '../../../src/engines/simulate/sweep.js';
+import { sweep } from '../../../src/engines/sweep/sweep.js';
 import { compare } from '../../../src/index.js';
 import { type End, machine, type System, system } from '../../../src/model/index.js';
 

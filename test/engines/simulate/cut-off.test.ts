@@ -3,8 +3,8 @@ import { csvParse } from 'd3-dsv';
 import { describe, expect, test } from 'vitest';
 import { run } from '../../../src/engines/simulate/run.js';
 import { sample } from '../../../src/engines/simulate/sample.js';
-import { range, sweep } from '../../../src/engines/simulate/sweep.js';
 import { solve } from '../../../src/engines/solve/solve.js';
+import { range, sweep } from '../../../src/engines/sweep/sweep.js';
 import { paxosRound } from '../../../src/experiments/paxos/paxos.js';
 import { curve } from '../../../src/figures/charts/curve.js';
 import { heatMap } from '../../../src/figures/charts/heat-map/heat-map.js';
@@ -14,7 +14,7 @@ import { role } from '../../../src/model/role.js';
 import { type End, type System, system } from '../../../src/model/system.js';
 import type { Estimate } from '../../../src/stats/confidence-interval.js';
 import { csvMetadata, sweepCsv, sweepRows } from '../../../src/sweep-files/tabulate-sweep.js';
-import { ArgumentError } from '../../../src/util/errors.js';
+import { ArgumentError } from '../../../src/util/arguments/errors.js';
 
 /** With probability `loss`, a timer fires every 10 ms forever. Otherwise the run ends at once. */
 const heart = ({ loss }: { loss: number }): System =>

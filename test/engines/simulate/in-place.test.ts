@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest';
 import { AuditedSimulation } from '../../../dist/engines/simulate/audited-simulation.js';
 import { countOutcomes } from '../../../dist/engines/simulate/count-outcomes.js';
-import { trialStreams } from '../../../dist/engines/simulate/random-streams.js';
+import { trialStreams } from '../../../dist/engines/state-space/random-streams.js';
 import {
   type AnyRole,
   type Context,

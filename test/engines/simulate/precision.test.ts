@@ -1,7 +1,7 @@
 // @module-tag long
 import { describe, expect, test } from 'vitest';
 import { sample } from '../../../src/engines/simulate/sample.js';
-import { sweep } from '../../../src/engines/simulate/sweep.js';
+import { sweep } from '../../../src/engines/sweep/sweep.js';
 import type { Estimate, System } from '../../../src/index.js';
 import { lossCurve, paxosRound, twoGenerals } from '../../../src/index.js';
 import { parseRecorded } from '../../../src/sweep-files/load-sweep.node.js';

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { RowInterner } from '../../../src/engines/interner.js';
+import { RowInterner } from '../../../src/engines/state-space/interner.js';
 
 test('assigns consecutive ids to distinct rows, as a Map would', () => {
   const small = fc.integer({ min: -1, max: 2 });

@@ -1,14 +1,14 @@
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { run } from '../../../src/engines/simulate/run.js';
 import { buildSample, countOutcomes, sample } from '../../../src/engines/simulate/sample.js';
-import { gridPoints, range, sweep, sweepSteps } from '../../../src/engines/simulate/sweep.js';
+import { gridPoints, range, sweep, sweepSteps } from '../../../src/engines/sweep/sweep.js';
 import { paxosRound } from '../../../src/experiments/paxos/paxos.js';
 import { twoGenerals } from '../../../src/experiments/two-generals.js';
 import { broadcast, cancelTimer, send, setTimer } from '../../../src/model/actions.js';
 import { exponential } from '../../../src/model/network.js';
 import type { AnyRole } from '../../../src/model/role.js';
 import { type End, system } from '../../../src/model/system.js';
-import { ArgumentError } from '../../../src/util/errors.js';
+import { ArgumentError } from '../../../src/util/arguments/errors.js';
 
 /** Two nodes that pass a message back and forth forever. */
 const pingPong = system({

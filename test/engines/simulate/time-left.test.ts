@@ -10,7 +10,7 @@ import {
   system,
   withProgress,
 } from '../../../src/index.js';
-import { drain } from '../../../src/util/drain-generator.js';
+import { drain } from '../../../src/util/algorithms/drain-generator.js';
 
 let now: number;
 let warnings: string[];

@@ -10,7 +10,7 @@ import { broadcast, decide, send, setTimer, toEveryone, toss } from '../../../sr
 import { exponential, uniform } from '../../../src/model/network.js';
 import { role } from '../../../src/model/role.js';
 import { type End, type System, system } from '../../../src/model/system.js';
-import { ProtocolError } from '../../../src/util/errors.js';
+import { ProtocolError } from '../../../src/util/arguments/errors.js';
 
 type Me = { readonly clock: number; readonly [more: string]: unknown };
 type Tick = { readonly type: 'Tick'; readonly clock: number; readonly left: number };

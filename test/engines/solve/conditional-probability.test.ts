@@ -4,7 +4,7 @@ import { solve } from '../../../src/engines/solve/solve.js';
 import { paxos, paxosRound } from '../../../src/experiments/paxos/paxos.js';
 import { twoGenerals, twoGeneralsResend } from '../../../src/experiments/two-generals.js';
 import type { End } from '../../../src/model/system.js';
-import { ArgumentError } from '../../../src/util/errors.js';
+import { ArgumentError } from '../../../src/util/arguments/errors.js';
 import { untilAcknowledged } from './cyclic-protocols.js';
 
 const someAttack = ({ nodes }: End) => nodes.some(({ decided }) => decided === 'attack');

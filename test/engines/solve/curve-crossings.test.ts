@@ -6,7 +6,7 @@ import { send } from '../../../src/model/actions.js';
 import { role } from '../../../src/model/role.js';
 import { type End, system } from '../../../src/model/system.js';
 import type { Leader } from '../../../src/protocols/paxos/paxos.js';
-import { ArgumentError } from '../../../src/util/errors.js';
+import { ArgumentError } from '../../../src/util/arguments/errors.js';
 
 const generals = (messages: number) => solve(twoGenerals({ messages })).outcomes;
 

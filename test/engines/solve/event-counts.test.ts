@@ -9,7 +9,7 @@ import { twoGenerals, twoGeneralsResend } from '../../../src/experiments/two-gen
 import { broadcast, decide, send, setTimer, toEveryone } from '../../../src/model/actions.js';
 import { role } from '../../../src/model/role.js';
 import { type System, system } from '../../../src/model/system.js';
-import { ArgumentError } from '../../../src/util/errors.js';
+import { ArgumentError } from '../../../src/util/arguments/errors.js';
 import { randomStar } from './random-star-systems.js';
 import { randomSystem } from './random-systems.js';
 import { withoutSymmetry } from './solve-without-symmetry.js';

@@ -6,7 +6,7 @@ import { type Solved, solve } from '../../../src/engines/solve/solve.js';
 import { broadcast, decide, flip, send, setTimer, toss } from '../../../src/model/actions.js';
 import { role } from '../../../src/model/role.js';
 import { type System, system } from '../../../src/model/system.js';
-import { ArgumentError } from '../../../src/util/errors.js';
+import { ArgumentError } from '../../../src/util/arguments/errors.js';
 import { requireCases } from '../../support/require-cases.js';
 import { election, ticking, untilAcknowledged, untilHeads } from './cyclic-protocols.js';
 import { randomEndless } from './random-cyclic-systems.js';

@@ -9,7 +9,7 @@ import { broadcast, cancelTimer, decide, send, setTimer, toss } from '../../../s
 import { exponential, pareto, uniform } from '../../../src/model/network.js';
 import { role } from '../../../src/model/role.js';
 import { type End, type System, system } from '../../../src/model/system.js';
-import { ArgumentError, ProtocolError } from '../../../src/util/errors.js';
+import { ArgumentError, ProtocolError } from '../../../src/util/arguments/errors.js';
 import { ticking, untilAcknowledged, untilHeads, type Word } from './cyclic-protocols.js';
 
 describe('a solution', () => {

@@ -8,7 +8,7 @@ import type { NetworkOptions } from '../../../src/model/network.js';
 import { perhaps } from '../../../src/model/probabilistic-traitor.js';
 import { type AnyRole, role } from '../../../src/model/role.js';
 import { type End, system } from '../../../src/model/system.js';
-import { ArgumentError } from '../../../src/util/errors.js';
+import { ArgumentError } from '../../../src/util/arguments/errors.js';
 import { isLikely } from '../statistics.js';
 import { curveOf, polynomialsOf } from './unknowns-path-sum-oracle.js';
 

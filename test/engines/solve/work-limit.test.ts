@@ -7,7 +7,7 @@ import { twoGenerals } from '../../../src/experiments/two-generals.js';
 import { setTimer } from '../../../src/model/actions.js';
 import { role } from '../../../src/model/role.js';
 import { system } from '../../../src/model/system.js';
-import { drain } from '../../../src/util/drain-generator.js';
+import { drain } from '../../../src/util/algorithms/drain-generator.js';
 
 const appender = role<{ log: number[] }, never>({
   start: () => [{ log: [] }, setTimer('append', 1)],

@@ -17,7 +17,7 @@ import {
   ownBit,
   waitForAll,
 } from '../../../src/protocols/consensus/naive-protocols.js';
-import { ProtocolError } from '../../../src/util/errors.js';
+import { ProtocolError } from '../../../src/util/arguments/errors.js';
 
 const verdicts = (candidate: AnyRole, nodes = 3) =>
   Object.fromEntries(

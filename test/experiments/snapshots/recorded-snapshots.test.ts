@@ -26,7 +26,7 @@ import { type Diner, diners } from '../../../src/protocols/snapshots/dining-phil
 import { type TokenHolder, tokenRing } from '../../../src/protocols/snapshots/token-ring.js';
 import { type Job, type QueueWorker, workQueue } from '../../../src/protocols/snapshots/work-queue.js';
 import { randomTopology, type Topology, topology } from '../../../src/protocols/topology.js';
-import { ArgumentError } from '../../../src/util/errors.js';
+import { ArgumentError } from '../../../src/util/arguments/errors.js';
 import { systems } from '../../engines/random-systems.js';
 import { chooseByTier } from '../../support/release-tier.js';
 

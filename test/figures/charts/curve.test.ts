@@ -3,7 +3,7 @@ import { sample } from '../../../src/engines/simulate/sample.js';
 import { twoGenerals } from '../../../src/experiments/two-generals.js';
 import { curve } from '../../../src/figures/charts/curve.js';
 import { wilson } from '../../../src/stats/confidence-interval.js';
-import { ArgumentError } from '../../../src/util/errors.js';
+import { ArgumentError } from '../../../src/util/arguments/errors.js';
 import { axisOf, labelsOf, the, tracesOf } from '../inspect-figure.js';
 
 const counts = [1, 2, 3, 5, 8].map((messages) => ({

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { range, sweep } from '../../../src/engines/simulate/sweep.js';
+import { range, sweep } from '../../../src/engines/sweep/sweep.js';
 import { experiment } from '../../../src/experiments/define-experiment.js';
 import { paxos, paxosRound } from '../../../src/experiments/paxos/paxos.js';
 import { twoGenerals, twoGeneralsResend } from '../../../src/experiments/two-generals.js';
@@ -10,7 +10,7 @@ import { constant, type Delay, uniform } from '../../../src/model/network.js';
 import { role } from '../../../src/model/role.js';
 import { type End, system } from '../../../src/model/system.js';
 import { wilson } from '../../../src/stats/confidence-interval.js';
-import { ArgumentError } from '../../../src/util/errors.js';
+import { ArgumentError } from '../../../src/util/arguments/errors.js';
 import { axisOf, labelsOf, the, tracesOf } from '../inspect-figure.js';
 
 const paxosSweep = sweep(paxosRound, { nodes: [3, 5, 7], loss: range(0, 1, 0.1) }, { trials: 500, seed: 6 });

@@ -9,7 +9,7 @@ import {
   formatShare,
   slugify,
 } from '../../../src/figures/core/format-text.js';
-import { formatList } from '../../../src/util/format-text.js';
+import { formatList } from '../../../src/util/text/format-text.js';
 
 test.each([
   [0, '0%'],

@@ -16,7 +16,7 @@ import { exponential } from '../../../src/model/network.js';
 import { system } from '../../../src/model/system.js';
 import { randomBank } from '../../../src/protocols/snapshots/bank.js';
 import { topology } from '../../../src/protocols/topology.js';
-import { ArgumentError } from '../../../src/util/errors.js';
+import { ArgumentError } from '../../../src/util/arguments/errors.js';
 import { chooseByTier } from '../../support/release-tier.js';
 import { requireCases } from '../../support/require-cases.js';
 import { axisOf, labelsOf, pathsOf, type Trace, the, tracesOf } from '../inspect-figure.js';

@@ -11,7 +11,7 @@ import { together } from '../../../src/model/compose-roles.js';
 import { type AnyRole, role } from '../../../src/model/role.js';
 import { system } from '../../../src/model/system.js';
 import { Accept, Begin, Collect } from '../../../src/protocols/index.js';
-import { ArgumentError } from '../../../src/util/errors.js';
+import { ArgumentError } from '../../../src/util/arguments/errors.js';
 import { axisOf, labelsOf, pathsOf, the, tracesOf } from '../inspect-figure.js';
 
 const deliver = (from: number, to: number, message: unknown) =>

@@ -6,7 +6,7 @@ import { broadcast } from '../../../src/model/actions.js';
 import { constant } from '../../../src/model/network.js';
 import { role } from '../../../src/model/role.js';
 import { system } from '../../../src/model/system.js';
-import { ArgumentError } from '../../../src/util/errors.js';
+import { ArgumentError } from '../../../src/util/arguments/errors.js';
 import { axisOf, type Trace, the, tracesOf } from '../inspect-figure.js';
 
 /** Messages alternate in direction: message k is sent at k - 1 ms and arrives at k ms. */

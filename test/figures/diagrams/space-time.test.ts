@@ -11,7 +11,7 @@ import { broadcast, decide } from '../../../src/model/actions.js';
 import { exponential } from '../../../src/model/network.js';
 import { role } from '../../../src/model/role.js';
 import { system } from '../../../src/model/system.js';
-import { ArgumentError } from '../../../src/util/errors.js';
+import { ArgumentError } from '../../../src/util/arguments/errors.js';
 import { addForRelease } from '../../support/release-tier.js';
 import { axisOf, labelsOf, pathsOf, type Trace, the, tracesOf } from '../inspect-figure.js';
 

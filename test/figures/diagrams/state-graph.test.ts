@@ -11,7 +11,7 @@ import { displayBundle } from '../../../src/figures/saving/save.node.js';
 import { broadcast, cancelTimer, decide, send, setTimer, toss } from '../../../src/model/actions.js';
 import { role } from '../../../src/model/role.js';
 import { system } from '../../../src/model/system.js';
-import { ArgumentError } from '../../../src/util/errors.js';
+import { ArgumentError } from '../../../src/util/arguments/errors.js';
 import { labelsOf, type Trace, the, tracesOf } from '../inspect-figure.js';
 
 type Drawn = Trace & {

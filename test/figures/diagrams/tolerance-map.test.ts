@@ -1,5 +1,5 @@
 import { afterEach, expect, test, vi } from 'vitest';
-import type { ToleranceRow } from '../../../src/engines/attacks/tolerance-rows.js';
+import type { ToleranceRow } from '../../../src/engines/tolerance/tolerance-rows.js';
 import type { Figure } from '../../../src/figures/core/figure.js';
 import { textWidth } from '../../../src/figures/core/text-layout.js';
 import { toleranceMap } from '../../../src/figures/diagrams/tolerance-map.js';

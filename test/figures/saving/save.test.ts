@@ -11,7 +11,7 @@ import { figureFromPlotly } from '../../../src/figures/core/from-plotly.js';
 import { displayBundle, endings } from '../../../src/figures/saving/save.node.js';
 import { show } from '../../../src/jupyter/display.js';
 import type { KernelBridge } from '../../../src/jupyter/kernel-contract.js';
-import { ArgumentError } from '../../../src/util/errors.js';
+import { ArgumentError } from '../../../src/util/arguments/errors.js';
 import { example } from '../example-figure.js';
 
 let folder: string;

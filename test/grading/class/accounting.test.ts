@@ -13,7 +13,7 @@ import {
 } from '../../../src/grading/gradebook/gradebook-csv.js';
 import { nameStudentPages, renderStudentPage } from '../../../src/grading/gradebook/student-page.js';
 import { applyPoints } from '../../../src/grading/release/apply-points.js';
-import { groupBy } from '../../../src/util/collections.js';
+import { groupBy } from '../../../src/util/algorithms/collections.js';
 import { requireCases } from '../../support/require-cases.js';
 import { createCourse, DUE, flagged, generals, grade, HEADER, moodle, paxos, wrong } from './grade-class.js';
 import { grader } from './stand-in.js';

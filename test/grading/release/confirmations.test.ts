@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { unzipSync } from 'fflate';
 import { expect, test } from 'vitest';
 import { type Cell, getSource } from '../../../src/jupyter/notebook.js';
-import { listFiles } from '../../../src/util/release-files.node.js';
+import { listFiles } from '../../../src/util/files/release-files.node.js';
 import { called, root } from '../../cli/run-cli.js';
 import { readPackedFile } from '../../support/releases.js';
 import { shareGrader } from '../../support/shared-grader.js';

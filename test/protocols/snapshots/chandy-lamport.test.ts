@@ -5,7 +5,7 @@ import { role } from '../../../src/model/role.js';
 import { system } from '../../../src/model/system.js';
 import { snapshotting } from '../../../src/protocols/snapshots/chandy-lamport.js';
 import { distancesFrom, topology } from '../../../src/protocols/topology.js';
-import { ProtocolError } from '../../../src/util/errors.js';
+import { ProtocolError } from '../../../src/util/arguments/errors.js';
 import { createSystem, isMarker, recordingOf } from './talking-nodes.js';
 
 describe('a Chandy–Lamport snapshot', () => {

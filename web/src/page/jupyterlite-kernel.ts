@@ -2,7 +2,7 @@
 
 import typescript from 'site:typescript';
 import { proxy, type Remote, transfer, wrap } from 'comlink';
-import { VERSION } from '../../../dist/util/version.js';
+import { VERSION } from '../../../dist/util/package/version.js';
 import { ABORTED_REPLY } from '../../../kernel/src/protocol/aborted-reply.js';
 import type { File, FileReply, KernelWorker, OutgoingMessage, Page } from '../worker-messages.js';
 import { base, site } from './base-urls.js';

@@ -9,7 +9,7 @@ import { findRelease, readIdentity } from '../../../dist/updates/identify-copies
 import type { UpdateRequest } from '../../../dist/updates/plan-update.js';
 import { readStamp, stampRelease } from '../../../dist/updates/release-stamp.js';
 import type { CopyStore, Moves } from '../../../dist/updates/update-together.js';
-import { decodeUnicode } from '../../../dist/util/decode-text.js';
+import { decodeUnicode } from '../../../dist/util/text/decode-text.js';
 import { backUp, runExclusively } from '../../../jupyterlab/backups.js';
 import { base, site } from '../page/base-urls.js';
 import type { Contents } from '../page/jupyterlab.js';

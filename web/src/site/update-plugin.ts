@@ -9,7 +9,7 @@ import {
   stampReceivedFile,
   stampRelease,
 } from '../../../dist/updates/release-stamp.js';
-import { decodeUnicode } from '../../../dist/util/decode-text.js';
+import { decodeUnicode } from '../../../dist/util/text/decode-text.js';
 import type { Application, Contents, MainMenu, NotebookPanel, Notifications } from '../page/jupyterlab.js';
 import { getSharedModule } from '../page/shared-modules.js';
 import { readText } from './browser-storage.js';

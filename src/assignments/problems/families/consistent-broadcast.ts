@@ -3,7 +3,7 @@
  * its fault ideas, and what a repair must keep. Only two nodes count echoes, which keeps the search exhaustive.
  */
 
-import { formatList } from '../../../util/format-text.js';
+import { formatList } from '../../../util/text/format-text.js';
 import type { Picker } from '../../shared/per-student-questions.js';
 import {
   type FaultIdea,

@@ -1,6 +1,6 @@
-import { formatValue } from '../../../util/argument-checks.js';
-import { ArgumentError } from '../../../util/errors.js';
-import { formatList } from '../../../util/format-text.js';
+import { formatValue } from '../../../util/arguments/argument-checks.js';
+import { ArgumentError } from '../../../util/arguments/errors.js';
+import { formatList } from '../../../util/text/format-text.js';
 import { isProblemFamily, type ProblemFamily } from '../family.js';
 import { broadcastFamily } from './consistent-broadcast.js';
 import { paxosFamily } from './paxos.js';

@@ -1,7 +1,7 @@
 import type { System } from '../../../model/system.js';
 import type { Run } from '../../results/run-record.js';
 import { probe } from '../../simulate/check-setup.js';
-import { readProbeLimits, type Setup } from '../setup/set-up.js';
+import { readProbeLimits, type Setup } from '../../trials/set-up.js';
 
 /**
  * Whether a function places liars by `traitors`, or mute nodes by `crashed`. In runs without faults, each further one then makes exactly one more node change or

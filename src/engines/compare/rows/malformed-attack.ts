@@ -1,10 +1,10 @@
 /* Says which malformed message the attack of a row uses, so that a missing check is not taken for a flaw of the algorithm. */
-import { drain } from '../../../util/drain-generator.js';
+import { drain } from '../../../util/algorithms/drain-generator.js';
 import { findMalformedLie, type SentMessage } from '../../fuzz/diagnostics/malformed-attack.js';
 import { getMessage } from '../../fuzz/timed/timed-run.js';
-import { createProblem } from '../measure/attack-trials.js';
-import { searchLossless } from '../search/lossless-search.js';
-import type { Setup } from '../setup/set-up.js';
+import { createProblem } from '../../trials/attack-trials.js';
+import type { Setup } from '../../trials/set-up.js';
+import { searchLossless } from '../../worst-case/lossless-search.js';
 import { findFailingTrial, repeatTrial } from './replay-trial.js';
 import { listAttacks, type RowDetails } from './rows.js';
 

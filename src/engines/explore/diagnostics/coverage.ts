@@ -1,7 +1,7 @@
 import { handlerName } from '../../../model/event.js';
 import type { AnyRole } from '../../../model/role.js';
 import type { System } from '../../../model/system.js';
-import { formatList } from '../../../util/format-text.js';
+import { formatList } from '../../../util/text/format-text.js';
 import { stripClient } from '../../linearizability/client-routing.js';
 import type { Activity } from '../../state-space/handler-activity.js';
 import type { BreadthFirstSearch } from '../breadth-first-search.js';

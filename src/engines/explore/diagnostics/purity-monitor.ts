@@ -1,7 +1,7 @@
 import type { End, System } from '../../../model/system.js';
-import { ArgumentError } from '../../../util/errors.js';
-import { formatList } from '../../../util/format-text.js';
-import { runMuted } from '../../../util/mute-console.js';
+import { ArgumentError } from '../../../util/arguments/errors.js';
+import { runMuted } from '../../../util/side-effects/mute-console.js';
+import { formatList } from '../../../util/text/format-text.js';
 import { describePredicate, type Predicate } from '../../state-space/properties.js';
 import { findOuterState } from './source-analysis.js';
 

@@ -1,6 +1,6 @@
 /** An analysis of a function's source, which is available only in Node. */
-import { MUTATING_FUNCTIONS, MUTATING_METHODS } from '../../../util/mutating-methods.js';
-import { tryInNode } from '../../try-in-node.js';
+import { MUTATING_FUNCTIONS, MUTATING_METHODS } from '../../../util/side-effects/mutating-methods.js';
+import { tryInNode } from '../../closures/try-in-node.js';
 
 /** The outer variables that a function both writes and reads. */
 export function findOuterState(source: string): string[] {

@@ -1,7 +1,7 @@
 import type { System } from '../../../model/system.js';
 import type { Value } from '../../../model/values/value.js';
-import { distinct } from '../../../util/collections.js';
-import { formatList } from '../../../util/format-text.js';
+import { distinct } from '../../../util/algorithms/collections.js';
+import { formatList } from '../../../util/text/format-text.js';
 import { stripClient } from '../../linearizability/client-routing.js';
 import type { FaultRules } from '../../state-space/fault-rules.js';
 import { type Activity, type Traffic, typeOf } from '../../state-space/handler-activity.js';

@@ -1,4 +1,4 @@
-import { groupBy } from '../../../util/collections.js';
+import { groupBy } from '../../../util/algorithms/collections.js';
 import type { Channels } from '../../state-space/local-transitions.js';
 import type { Field, Layout } from './bit-layout.js';
 import type { Overflow } from './field-widths.js';

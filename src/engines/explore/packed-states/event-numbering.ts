@@ -1,4 +1,4 @@
-import { ProtocolError } from '../../../util/errors.js';
+import { ProtocolError } from '../../../util/arguments/errors.js';
 import {
   type Behaviour,
   isMessage,

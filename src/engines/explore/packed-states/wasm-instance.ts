@@ -3,7 +3,7 @@ import {
   hasAddressLimit,
   measureFreeAddressSpace,
   reserveWasmMemory,
-} from '../../../util/address-space.js';
+} from '../../../util/resources/address-space.js';
 import type { Layout } from './bit-layout.js';
 import { loadModule } from './wasm-loader.js';
 

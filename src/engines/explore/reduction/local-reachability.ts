@@ -1,7 +1,7 @@
 import type { System } from '../../../model/system.js';
-import { ArgumentError, ProtocolError } from '../../../util/errors.js';
-import { formatCount } from '../../../util/format-text.js';
-import { describeGrowth } from '../../describe-state-growth.js';
+import { ArgumentError, ProtocolError } from '../../../util/arguments/errors.js';
+import { formatCount } from '../../../util/text/format-text.js';
+import { describeGrowth } from '../../state-space/describe-state-growth.js';
 import type { FaultRules } from '../../state-space/fault-rules.js';
 import {
   Behaviour,

@@ -1,7 +1,7 @@
 import type { Local } from '../../../model/step/local-step.js';
 import type { System } from '../../../model/system.js';
-import { checkBoolean, checkOptionNames } from '../../../util/argument-checks.js';
-import { ArgumentError } from '../../../util/errors.js';
+import { checkBoolean, checkOptionNames } from '../../../util/arguments/argument-checks.js';
+import { ArgumentError } from '../../../util/arguments/errors.js';
 import type { FaultRules } from '../../state-space/fault-rules.js';
 import type { Behaviour, PendingEvent } from '../../state-space/local-transitions.js';
 import type { Property } from '../../state-space/properties.js';

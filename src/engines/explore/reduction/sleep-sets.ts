@@ -1,4 +1,4 @@
-import { ArgumentError, ProtocolError } from '../../../util/errors.js';
+import { ArgumentError, ProtocolError } from '../../../util/arguments/errors.js';
 import type { Behaviour, LocalTransition, PendingEvent } from '../../state-space/local-transitions.js';
 import type { Field, Layout } from '../packed-states/bit-layout.js';
 import type { WasmInstance } from '../packed-states/wasm-instance.js';

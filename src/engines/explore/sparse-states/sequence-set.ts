@@ -1,4 +1,4 @@
-import { checkHeapCanGrow } from '../../../util/address-space.js';
+import { checkHeapCanGrow } from '../../../util/resources/address-space.js';
 
 /** Sequences are stored in blocks of 2^16, so that growing never copies more than one block. */
 const BLOCK_BITS = 16;

@@ -1,7 +1,7 @@
 import type { Local } from '../../../model/step/local-step.js';
 import type { System } from '../../../model/system.js';
 import { canonicalJson } from '../../../model/values/value.js';
-import { ArgumentError } from '../../../util/errors.js';
+import { ArgumentError } from '../../../util/arguments/errors.js';
 import { type FaultRules, isReserved } from '../../state-space/fault-rules.js';
 import type { Activity } from '../../state-space/handler-activity.js';
 import {

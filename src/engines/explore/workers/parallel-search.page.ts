@@ -1,5 +1,5 @@
 /** Replaces `parallel-search.ts` in web pages, where a search has one thread. */
-import { ArgumentError } from '../../../util/errors.js';
+import { ArgumentError } from '../../../util/arguments/errors.js';
 import type { BreadthFirstSearch } from '../breadth-first-search.js';
 
 export class SingleThreadRequired extends Error {}

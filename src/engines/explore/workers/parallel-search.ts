@@ -1,5 +1,5 @@
-import { AddressSpaceError } from '../../../util/address-space.js';
-import { chooseWorkerCount } from '../../../util/worker-count.js';
+import { AddressSpaceError } from '../../../util/resources/address-space.js';
+import { chooseWorkerCount } from '../../../util/resources/worker-count.js';
 import type { BreadthFirstSearch } from '../breadth-first-search.js';
 import { PackedStates } from '../packed-states/packed-states.js';
 import { TransitionTables } from '../packed-states/transition-tables.js';

@@ -1,5 +1,5 @@
-import { limitThreadReservation } from '../../../util/address-space.js';
-import { ArgumentError } from '../../../util/errors.js';
+import { ArgumentError } from '../../../util/arguments/errors.js';
+import { limitThreadReservation } from '../../../util/resources/address-space.js';
 import { workerExecArgv } from '../../batches/worker-exec-argv.node.js';
 import type { WasmMemory } from '../packed-states/wasm-instance.js';
 import { CONTROL, SHUTDOWN, type WorkerReport } from './work-sharing.js';

@@ -1,6 +1,6 @@
 /* The entry point of a search worker. It sleeps until the main thread begins a round, and then takes part in it. */
 import { type MessagePort, receiveMessageOnPort, workerData } from 'node:worker_threads';
-import { formatThrown } from '../../../util/user-values.js';
+import { formatThrown } from '../../../util/arguments/user-values.js';
 import { WasmInstance } from '../packed-states/wasm-instance.js';
 import type { WorkerSetup } from './threads.node.js';
 import { CONTROL, processChunks, SHUTDOWN, type WorkerReport } from './work-sharing.js';

@@ -1,6 +1,6 @@
 /* Reasons why a search that found no violation is weak evidence. */
 import type { System } from '../../../model/system.js';
-import { formatList } from '../../../util/format-text.js';
+import { formatList } from '../../../util/text/format-text.js';
 import type { PurityMonitor } from '../../explore/diagnostics/purity-monitor.js';
 import { isAgreement, obedience, type Property, unanimity, validity } from '../../state-space/properties.js';
 import type { Problem } from '../options.js';

@@ -2,11 +2,11 @@
 import { constant, createNetwork } from '../../../model/network.js';
 import type { System } from '../../../model/system.js';
 import { deepEqual, type Value } from '../../../model/values/value.js';
-import { ProtocolError } from '../../../util/errors.js';
-import { runMuted } from '../../../util/mute-console.js';
+import { ProtocolError } from '../../../util/arguments/errors.js';
+import { runMuted } from '../../../util/side-effects/mute-console.js';
+import { fillInputs } from '../../question/input-values.js';
 import { createRunner, type Run } from '../../simulate/run.js';
 import type { Problem, TimedModel } from '../options.js';
-import { fillInputs } from '../timed/inputs.js';
 
 /** A run has at most this many events, and this share of the steps that the adversary may spend on fault-free runs. */
 const MAX_EVENTS = 1_000;

@@ -3,12 +3,12 @@ import { type SignatureWatcher, watchSignatures } from '../../../model/signature
 import { localStep, UNSTARTED } from '../../../model/step/local-step.js';
 import type { System } from '../../../model/system.js';
 import { deepEqual, type Value } from '../../../model/values/value.js';
-import { ProtocolError } from '../../../util/errors.js';
+import { ProtocolError } from '../../../util/arguments/errors.js';
+import { fillInputs, inventValue, listInputValues } from '../../question/input-values.js';
 import { applyFaults, silenceNodes } from '../../state-space/fault-rules.js';
 import { TransitionCache } from '../../state-space/transition-cache.js';
 import type { Problem, TimedModel } from '../options.js';
 import type { Pacer } from '../pacer.js';
-import { fillInputs, inventValue, listInputValues } from './inputs.js';
 
 /** Who the traitors of a run are, and what inputs the nodes have. */
 export interface Cast {

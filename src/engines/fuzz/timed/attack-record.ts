@@ -1,7 +1,7 @@
 import type { System } from '../../../model/system.js';
 import type { Value } from '../../../model/values/value.js';
-import { markAsCache } from '../../../util/memoize.js';
-import type { RoundProblem } from '../../attacks/rounds/round-model.js';
+import { markAsCache } from '../../../util/algorithms/memoize.js';
+import type { RoundProblem } from '../../question/round-model.js';
 
 /** A crash in a protocol in rounds. */
 export interface RoundCrash {

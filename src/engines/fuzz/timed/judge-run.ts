@@ -1,4 +1,4 @@
-import { drain } from '../../../util/drain-generator.js';
+import { drain } from '../../../util/algorithms/drain-generator.js';
 import { evaluatePredicate, type Property } from '../../state-space/properties.js';
 import { BoundClock, countExtraSteps, type Ending } from '../healed-phase.js';
 import type { Problem } from '../options.js';

@@ -1,6 +1,6 @@
 import type { System } from '../../../model/system.js';
-import { runMuted } from '../../../util/mute-console.js';
-import { toRoundProblem } from '../../attacks/rounds/round-model.js';
+import { runMuted } from '../../../util/side-effects/mute-console.js';
+import { toRoundProblem } from '../../question/round-model.js';
 import { toMoves } from '../../state-space/execution.js';
 import type { Property } from '../../state-space/properties.js';
 import { type Counterexample, confirm } from '../counterexamples.js';

@@ -1,5 +1,5 @@
 import { addTime } from '../../../model/time.js';
-import { stronglyConnectedComponents } from '../../../util/strongly-connected-components.js';
+import { stronglyConnectedComponents } from '../../../util/algorithms/strongly-connected-components.js';
 import type { Polynomial } from '../algebra/polynomial.js';
 import { type Configuration, configurationKey, shiftTime } from '../configuration.js';
 import type { Resumable, SolverContext } from '../propagate-probabilities.js';

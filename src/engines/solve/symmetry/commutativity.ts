@@ -1,4 +1,4 @@
-import { groupBy } from '../../../util/collections.js';
+import { groupBy } from '../../../util/algorithms/collections.js';
 import type { StepCache } from '../../simulate/step-cache.js';
 import { formatRational, type Rational, sum } from '../algebra/rational-number.js';
 import { type Configuration, DUPLICATE } from '../configuration.js';

@@ -1,5 +1,5 @@
 import type { System } from '../../../model/system.js';
-import { groupBy } from '../../../util/collections.js';
+import { groupBy } from '../../../util/algorithms/collections.js';
 import type { Transitions } from '../transitions.js';
 import { NO_NODE, type Shapes } from './anonymized-states.js';
 

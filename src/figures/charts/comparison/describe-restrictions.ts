@@ -1,10 +1,10 @@
 /* The sentence of a caption that says which nodes `compare` had to spare, or to pick first. */
 
 import type { RowDetails } from '../../../engines/compare/rows/rows.js';
-import { type Restriction, readRestriction } from '../../../engines/question/suspects.js';
+import { type Restriction, readRestriction } from '../../../engines/faults/suspects.js';
 import { deepEqual } from '../../../model/values/value.js';
-import { distinct, groupBy } from '../../../util/collections.js';
-import { formatList } from '../../../util/format-text.js';
+import { distinct, groupBy } from '../../../util/algorithms/collections.js';
+import { formatList } from '../../../util/text/format-text.js';
 import { capitalize } from '../../core/format-text.js';
 import { describeRestriction, RESTRICTION_WORDS } from '../../narration/describe-restriction.js';
 import { namePoint } from './name-rows.js';

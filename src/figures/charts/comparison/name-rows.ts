@@ -1,8 +1,9 @@
 /* Names rows of `compare` in a caption. */
+
+import { findExperiment } from '../../../engines/built-ins/specification.js';
 import type { RowDetails } from '../../../engines/compare/rows/rows.js';
-import { findExperiment } from '../../../engines/specification.js';
-import { distinct } from '../../../util/collections.js';
-import { formatList, quoteLabel } from '../../../util/format-text.js';
+import { distinct } from '../../../util/algorithms/collections.js';
+import { formatList, quoteLabel } from '../../../util/text/format-text.js';
 import { formatSettings } from '../../core/format-text.js';
 import { OWN_SYSTEM } from '../axis-titles.js';
 import { nameProtocol } from '../describe-subject.js';

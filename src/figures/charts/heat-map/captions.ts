@@ -1,9 +1,9 @@
-import type { Sweep } from '../../../engines/simulate/sweep.js';
+import type { Sweep } from '../../../engines/sweep/sweep.js';
 import type { Quantity } from '../../../experiments/wording.js';
 import { isEstimate } from '../../../stats/confidence-interval.js';
 import { isMeasured } from '../../../stats/histogram.js';
 import { CONFIDENCE, DEFAULT_CONFIDENCE } from '../../../sweep-files/columns.js';
-import { formatList } from '../../../util/format-text.js';
+import { formatList } from '../../../util/text/format-text.js';
 import type { Row } from '../../core/figure-types.js';
 import {
   capitalizeName,

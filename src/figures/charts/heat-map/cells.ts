@@ -1,9 +1,9 @@
-import { findHiddenFailures, type UnprovenResult } from '../../../engines/results/unproven-results.js';
+import { findHiddenFailures, type UnprovenResult } from '../../../engines/built-ins/unproven-results.js';
 import { type Estimate, isEstimate } from '../../../stats/confidence-interval.js';
 import { isMeasured, type Measured } from '../../../stats/histogram.js';
-import { formatValue } from '../../../util/argument-checks.js';
-import { distinct } from '../../../util/collections.js';
-import { ArgumentError } from '../../../util/errors.js';
+import { distinct } from '../../../util/algorithms/collections.js';
+import { formatValue } from '../../../util/arguments/argument-checks.js';
+import { ArgumentError } from '../../../util/arguments/errors.js';
 import {
   formatNumeral,
   formatShare,

@@ -1,5 +1,5 @@
 /* Draws the series of a chart with words along x: as bars, or as markers if the y axis does not start at zero. */
-import { groupBy } from '../../../util/collections.js';
+import { groupBy } from '../../../util/algorithms/collections.js';
 import type { PlotlyPart } from '../../core/figure-types.js';
 import { escapeLines, escapeMarkup, formatNumeral, formatShare, formatWord } from '../../core/format-text.js';
 import { type Frame, measurePlotArea } from '../../core/margins.js';

@@ -1,5 +1,5 @@
 /* Queries on the columns of a user's rows. */
-import { distinct } from '../../../util/collections.js';
+import { distinct } from '../../../util/algorithms/collections.js';
 import type { PointRow } from '../heat-map/cells.js';
 import { parseStatistic } from '../percentiles.js';
 

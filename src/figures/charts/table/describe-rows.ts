@@ -1,7 +1,7 @@
 /* Says where a chart's rows come from. */
 
-import { distinct } from '../../../util/collections.js';
-import { formatList } from '../../../util/format-text.js';
+import { distinct } from '../../../util/algorithms/collections.js';
+import { formatList } from '../../../util/text/format-text.js';
 import { decapitalize } from '../../core/format-text.js';
 import { describeRowSources, isSimulated } from '../../core/provenance.js';
 import { formatCutoffNote, nameSystem } from '../captions.js';

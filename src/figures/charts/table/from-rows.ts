@@ -5,17 +5,17 @@ import {
   findHiddenFailures,
   markRow,
   removeNotice,
-} from '../../../engines/results/unproven-results.js';
+} from '../../../engines/built-ins/unproven-results.js';
 import type { Quantity } from '../../../experiments/wording.js';
 import type { Parameters } from '../../../model/system.js';
 import { type Estimate, hasRate, isEstimate } from '../../../stats/confidence-interval.js';
 import { isMeasured, type Measured } from '../../../stats/histogram.js';
 import { CONFIDENCE, DEFAULT_CONFIDENCE } from '../../../sweep-files/columns.js';
 import { nameFreeColumn } from '../../../sweep-files/format-csv.js';
-import { formatValue } from '../../../util/argument-checks.js';
-import { distinct, groupBy } from '../../../util/collections.js';
-import { ArgumentError } from '../../../util/errors.js';
-import { formatList } from '../../../util/format-text.js';
+import { distinct, groupBy } from '../../../util/algorithms/collections.js';
+import { formatValue } from '../../../util/arguments/argument-checks.js';
+import { ArgumentError } from '../../../util/arguments/errors.js';
+import { formatList } from '../../../util/text/format-text.js';
 import type { Row } from '../../core/figure-types.js';
 import { decapitalize, isShare, slugify, toPercent } from '../../core/format-text.js';
 import { isSimulated } from '../../core/provenance.js';

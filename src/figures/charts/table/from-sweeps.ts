@@ -1,6 +1,6 @@
 /* Converts sweeps to the table of a line chart. */
-import type { Seed } from '../../../engines/simulate/random-streams.js';
-import type { Sweep, SweepPoint } from '../../../engines/simulate/sweep.js';
+import type { Seed } from '../../../engines/state-space/random-streams.js';
+import type { Sweep, SweepPoint } from '../../../engines/sweep/sweep.js';
 import type { Parameters } from '../../../model/system.js';
 import { type Estimate, hasRate, isEstimate } from '../../../stats/confidence-interval.js';
 import {
@@ -9,10 +9,10 @@ import {
   type PointData,
   tabulatePoint,
 } from '../../../sweep-files/tabulate-sweep.js';
-import { formatValue } from '../../../util/argument-checks.js';
-import { distinct, groupBy } from '../../../util/collections.js';
-import { ArgumentError } from '../../../util/errors.js';
-import { formatList } from '../../../util/format-text.js';
+import { distinct, groupBy } from '../../../util/algorithms/collections.js';
+import { formatValue } from '../../../util/arguments/argument-checks.js';
+import { ArgumentError } from '../../../util/arguments/errors.js';
+import { formatList } from '../../../util/text/format-text.js';
 import { checkSweep } from '../../core/check-arguments.js';
 import type { Row } from '../../core/figure-types.js';
 import { formatLineLabel, isShare, slugify } from '../../core/format-text.js';

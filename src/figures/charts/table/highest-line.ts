@@ -1,6 +1,6 @@
 /* Finds where the highest line of a chart changes. The ends of the lines do not show it. */
 
-import { distinct } from '../../../util/collections.js';
+import { distinct } from '../../../util/algorithms/collections.js';
 import {
   type ChartAxis,
   type ChartPoint,

@@ -1,7 +1,7 @@
 /* Summarizes the runs that share a point. */
 import { wilson } from '../../../stats/confidence-interval.js';
 import { createHistogram, describeHistogram, summarizeValues } from '../../../stats/histogram.js';
-import { sum } from '../../../util/collections.js';
+import { sum } from '../../../util/algorithms/collections.js';
 import { selectStatistic } from '../percentiles.js';
 import { readNumber, type Value } from '../row-formula.js';
 

@@ -3,11 +3,11 @@
  * and a user's own rows are converted to it, so the same rules apply to all of them.
  */
 
-import { sampleOrigins } from '../../../engines/simulate/result-provenance.js';
+import { sampleOrigins } from '../../../engines/results/result-provenance.js';
 import type { Quantity } from '../../../experiments/wording.js';
 import type { Parameters } from '../../../model/system.js';
 import type { Measured } from '../../../stats/histogram.js';
-import { distinct, groupBy } from '../../../util/collections.js';
+import { distinct, groupBy } from '../../../util/algorithms/collections.js';
 import type { FigureSource, Row } from '../../core/figure-types.js';
 import { formatAxisName, formatLineName, formatSetting, formatWord } from '../../core/format-text.js';
 import { labelParameter, nameStatistic } from '../axis-titles.js';

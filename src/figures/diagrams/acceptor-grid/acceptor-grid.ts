@@ -5,9 +5,9 @@ import {
   checkInteger,
   checkString,
   formatValue,
-} from '../../../util/argument-checks.js';
-import { ArgumentError } from '../../../util/errors.js';
-import { formatList } from '../../../util/format-text.js';
+} from '../../../util/arguments/argument-checks.js';
+import { ArgumentError } from '../../../util/arguments/errors.js';
+import { formatList } from '../../../util/text/format-text.js';
 import { checkRun, chooseNames, resolveNodeNames } from '../../core/check-arguments.js';
 import type { Figure } from '../../core/figure.js';
 import type { Row } from '../../core/figure-types.js';

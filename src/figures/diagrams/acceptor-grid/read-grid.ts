@@ -6,9 +6,9 @@ import {
   checkOptionNames,
   checkString,
   formatValue,
-} from '../../../util/argument-checks.js';
-import { ArgumentError } from '../../../util/errors.js';
-import { formatList } from '../../../util/format-text.js';
+} from '../../../util/arguments/argument-checks.js';
+import { ArgumentError } from '../../../util/arguments/errors.js';
+import { formatList } from '../../../util/text/format-text.js';
 import {
   describeMessage,
   findRoundField,

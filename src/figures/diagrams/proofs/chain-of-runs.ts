@@ -1,6 +1,6 @@
 import type { Run } from '../../../engines/simulate/run.js';
-import { checkArray } from '../../../util/argument-checks.js';
-import { ArgumentError } from '../../../util/errors.js';
+import { checkArray } from '../../../util/arguments/argument-checks.js';
+import { ArgumentError } from '../../../util/arguments/errors.js';
 import { checkRun, resolveNodeNames } from '../../core/check-arguments.js';
 import type { Figure } from '../../core/figure.js';
 import { formatQuantity, slugify } from '../../core/format-text.js';

@@ -1,9 +1,9 @@
-import { runSystems } from '../../../engines/simulate/result-provenance.js';
+import { runSystems } from '../../../engines/results/result-provenance.js';
 import type { Run, RunEvent } from '../../../engines/simulate/run.js';
 import { canonicalJson } from '../../../model/values/value.js';
-import { formatValue } from '../../../util/argument-checks.js';
-import { ArgumentError } from '../../../util/errors.js';
-import { formatList } from '../../../util/format-text.js';
+import { formatValue } from '../../../util/arguments/argument-checks.js';
+import { ArgumentError } from '../../../util/arguments/errors.js';
+import { formatList } from '../../../util/text/format-text.js';
 import { formatPanelLabel } from '../../charts/panel-grid.js';
 import { checkRun, chooseNames, resolveNodeNames } from '../../core/check-arguments.js';
 import type { Figure } from '../../core/figure.js';

@@ -1,9 +1,9 @@
 import type { Run } from '../../../engines/simulate/run.js';
 import type { Value } from '../../../model/values/value.js';
-import { checkChoice, formatValue } from '../../../util/argument-checks.js';
-import { groupBy } from '../../../util/collections.js';
-import { ArgumentError } from '../../../util/errors.js';
-import { formatList } from '../../../util/format-text.js';
+import { groupBy } from '../../../util/algorithms/collections.js';
+import { checkChoice, formatValue } from '../../../util/arguments/argument-checks.js';
+import { ArgumentError } from '../../../util/arguments/errors.js';
+import { formatList } from '../../../util/text/format-text.js';
 import { resolveNodeNames } from '../../core/check-arguments.js';
 import type { Figure } from '../../core/figure.js';
 import { slugify } from '../../core/format-text.js';

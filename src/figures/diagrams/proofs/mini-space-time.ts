@@ -1,6 +1,6 @@
 import type { Run } from '../../../engines/simulate/run.js';
 import type { Value } from '../../../model/values/value.js';
-import { groupBy } from '../../../util/collections.js';
+import { groupBy } from '../../../util/algorithms/collections.js';
 import {
   interpolate,
   listSegments,

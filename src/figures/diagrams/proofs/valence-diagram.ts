@@ -1,5 +1,10 @@
-import { checkArray, checkNumber, checkString, formatValue } from '../../../util/argument-checks.js';
-import { ArgumentError } from '../../../util/errors.js';
+import {
+  checkArray,
+  checkNumber,
+  checkString,
+  formatValue,
+} from '../../../util/arguments/argument-checks.js';
+import { ArgumentError } from '../../../util/arguments/errors.js';
 import type { Figure } from '../../core/figure.js';
 import { interpolate, type Point } from '../../core/geometry.js';
 import { FIGURE_OPTIONS, type FigureOptions, parseOptions } from '../../core/options.js';

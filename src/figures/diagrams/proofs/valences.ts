@@ -1,6 +1,6 @@
 import type { Move } from '../../../engines/state-space/moves.js';
-import { formatValue } from '../../../util/argument-checks.js';
-import { ArgumentError } from '../../../util/errors.js';
+import { formatValue } from '../../../util/arguments/argument-checks.js';
+import { ArgumentError } from '../../../util/arguments/errors.js';
 import { resolveNodeNames } from '../../core/check-arguments.js';
 import type { Figure } from '../../core/figure.js';
 import { formatNumeral, formatQuantity } from '../../core/format-text.js';

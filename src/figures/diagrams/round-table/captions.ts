@@ -1,5 +1,5 @@
 /** The caption of a table of rounds. A stored game writes it too, so this file imports nothing that draws. */
-import { formatList } from '../../../util/format-text.js';
+import { formatList } from '../../../util/text/format-text.js';
 import { formatQuantity } from '../../core/format-text.js';
 import { formatRound } from '../../narration/round-states.js';
 import type { Mark, RoundGrid } from './round-grid.js';

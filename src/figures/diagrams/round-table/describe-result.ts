@@ -1,8 +1,8 @@
 /* Says in one sentence how a run in rounds ends, and which decisions show its violation. */
 import { quoteProperty } from '../../../engines/question/criterion.js';
 import { deepEqual, type Value } from '../../../model/values/value.js';
-import { groupBy } from '../../../util/collections.js';
-import { formatList } from '../../../util/format-text.js';
+import { groupBy } from '../../../util/algorithms/collections.js';
+import { formatList } from '../../../util/text/format-text.js';
 import { describeNested } from '../../narration/describe-value.js';
 import { isUnfinished, type NodeHistory, type RoundHistory } from './round-history.js';
 

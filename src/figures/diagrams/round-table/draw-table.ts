@@ -1,5 +1,5 @@
 /* Lays out a table of rounds in pixels. Rounds that do not fit side by side continue in a further band below. */
-import { groupBy, sum } from '../../../util/collections.js';
+import { groupBy, sum } from '../../../util/algorithms/collections.js';
 import type { PlotlyPart } from '../../core/figure-types.js';
 import { escapeMarkup } from '../../core/format-text.js';
 import type { Plot } from '../../core/redraw.js';

@@ -3,7 +3,7 @@ import { attackRecords } from '../../../engines/fuzz/timed/attack-record.js';
 import type { Run } from '../../../engines/results/run-record.js';
 import type { RoundMessage } from '../../../model/in-rounds.js';
 import { deepEqual, type Value } from '../../../model/values/value.js';
-import { groupBy } from '../../../util/collections.js';
+import { groupBy } from '../../../util/algorithms/collections.js';
 import { readRoundState } from '../../narration/round-states.js';
 
 /** A node at the beginning of a round, or after the last. */

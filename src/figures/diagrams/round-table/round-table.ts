@@ -1,11 +1,11 @@
 import { replayRecords } from '../../../engines/compare/rows/replay-trial.js';
-import { isRowLike, type ReplayableRow, replayRow } from '../../../engines/compare/rows/row-replays.js';
+import { runSystems, violatedProperties } from '../../../engines/results/result-provenance.js';
+import { isRowLike, type ReplayableRow, replayRow } from '../../../engines/results/row-replays.js';
 import type { Run } from '../../../engines/results/run-record.js';
-import { runSystems, violatedProperties } from '../../../engines/simulate/result-provenance.js';
 import { findRoundProtocol } from '../../../model/in-rounds.js';
-import { checkArray, formatValue, isRecord } from '../../../util/argument-checks.js';
-import { ArgumentError } from '../../../util/errors.js';
-import { formatList } from '../../../util/format-text.js';
+import { checkArray, formatValue, isRecord } from '../../../util/arguments/argument-checks.js';
+import { ArgumentError } from '../../../util/arguments/errors.js';
+import { formatList } from '../../../util/text/format-text.js';
 import { checkRun, chooseNames, resolveNodeNames } from '../../core/check-arguments.js';
 import type { Figure } from '../../core/figure.js';
 import type { Row } from '../../core/figure-types.js';

@@ -1,6 +1,6 @@
 import type { RunMessage } from '../../../engines/simulate/run.js';
 import type { Partition } from '../../../model/network.js';
-import { sum } from '../../../util/collections.js';
+import { sum } from '../../../util/algorithms/collections.js';
 import { type Box, listSegments, measureInside, type Point, type Segment } from '../../core/geometry.js';
 import { textWidth } from '../../core/text-layout.js';
 import { FONT_SIZE } from '../../core/theme.js';

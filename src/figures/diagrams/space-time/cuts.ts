@@ -7,9 +7,14 @@ import {
   type TimedCut,
 } from '../../../experiments/snapshots/consistent-cut.js';
 import type { Value } from '../../../model/values/value.js';
-import { checkInteger, checkNumber, checkString, formatValue } from '../../../util/argument-checks.js';
-import { groupBy } from '../../../util/collections.js';
-import { ArgumentError } from '../../../util/errors.js';
+import { groupBy } from '../../../util/algorithms/collections.js';
+import {
+  checkInteger,
+  checkNumber,
+  checkString,
+  formatValue,
+} from '../../../util/arguments/argument-checks.js';
+import { ArgumentError } from '../../../util/arguments/errors.js';
 import type { PlotlyPart } from '../../core/figure-types.js';
 import { capitalize, escapeLines, escapeMarkup } from '../../core/format-text.js';
 import { type Box, boxesOverlap, type Point } from '../../core/geometry.js';

@@ -1,6 +1,6 @@
 import type { Run, RunEvent } from '../../../engines/simulate/run.js';
 import type { Value } from '../../../model/values/value.js';
-import { groupBy } from '../../../util/collections.js';
+import { groupBy } from '../../../util/algorithms/collections.js';
 import type { PlotlyPart } from '../../core/figure-types.js';
 import { truncate } from '../../core/format-text.js';
 import type { Point } from '../../core/geometry.js';

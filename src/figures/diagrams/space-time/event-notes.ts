@@ -1,15 +1,15 @@
 import type { Run, RunEvent } from '../../../engines/simulate/run.js';
 import type { Value } from '../../../model/values/value.js';
+import { groupBy } from '../../../util/algorithms/collections.js';
 import {
   checkArray,
   checkFunction,
   checkInteger,
   checkString,
   formatValue,
-} from '../../../util/argument-checks.js';
-import { groupBy } from '../../../util/collections.js';
-import { ArgumentError } from '../../../util/errors.js';
-import { formatList } from '../../../util/format-text.js';
+} from '../../../util/arguments/argument-checks.js';
+import { ArgumentError } from '../../../util/arguments/errors.js';
+import { formatList } from '../../../util/text/format-text.js';
 import type { Point } from '../../core/geometry.js';
 import { isPlain } from '../../core/theme.js';
 import { formatCompact, listFields, readField } from '../../narration/describe-value.js';

@@ -1,9 +1,9 @@
-import { runSystems } from '../../../engines/simulate/result-provenance.js';
+import { runSystems } from '../../../engines/results/result-provenance.js';
 import type { Run } from '../../../engines/simulate/run.js';
 import { createNetwork, type Partition } from '../../../model/network.js';
 import type { Value } from '../../../model/values/value.js';
-import { checkFunction, checkRecord } from '../../../util/argument-checks.js';
-import { distinct, groupBy } from '../../../util/collections.js';
+import { distinct, groupBy } from '../../../util/algorithms/collections.js';
+import { checkFunction, checkRecord } from '../../../util/arguments/argument-checks.js';
 import type { PlotlyPart } from '../../core/figure-types.js';
 import { escapeMarkup } from '../../core/format-text.js';
 import type { Point } from '../../core/geometry.js';

@@ -1,4 +1,4 @@
-import { createPartitionTest } from '../../../engines/partitions.js';
+import { createPartitionTest } from '../../../engines/faults/partitions.js';
 import { NEVER_LEFT } from '../../../engines/results/list-steps.js';
 import type { Run, RunEvent, RunMessage } from '../../../engines/simulate/run.js';
 import type { Partition } from '../../../model/network.js';

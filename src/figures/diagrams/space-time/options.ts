@@ -1,7 +1,7 @@
 import type { RunEvent, RunMessage } from '../../../engines/simulate/run.js';
 import type { Cut, TimedCut } from '../../../experiments/snapshots/consistent-cut.js';
 import type { Partition } from '../../../model/network.js';
-import { checkBoolean, checkString } from '../../../util/argument-checks.js';
+import { checkBoolean, checkString } from '../../../util/arguments/argument-checks.js';
 import { CHART_OPTIONS, FIGURE_OPTIONS, type FigureOptions, type OptionTable } from '../../core/options.js';
 import type { Labelling } from '../../narration/message-labels.js';
 

@@ -1,5 +1,5 @@
 /* Shortens the long pauses of a run in time, which would squeeze its messages into a few pixels. */
-import { sum } from '../../../util/collections.js';
+import { sum } from '../../../util/algorithms/collections.js';
 import { isExplored } from '../time-axis.js';
 import { computeMedianDelay } from './message-arrows.js';
 import type { TimeWindow } from './prepare-run.js';

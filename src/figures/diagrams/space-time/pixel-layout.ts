@@ -1,6 +1,6 @@
 import type { Run } from '../../../engines/simulate/run.js';
 import type { Value } from '../../../model/values/value.js';
-import { checkNumber } from '../../../util/argument-checks.js';
+import { checkNumber } from '../../../util/arguments/argument-checks.js';
 import type { PlotlyPart } from '../../core/figure-types.js';
 import { escapeLines } from '../../core/format-text.js';
 import type { Box, Point, Region } from '../../core/geometry.js';

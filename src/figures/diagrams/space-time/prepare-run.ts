@@ -1,4 +1,4 @@
-import { runSystems } from '../../../engines/simulate/result-provenance.js';
+import { runSystems } from '../../../engines/results/result-provenance.js';
 import type { Run, RunEvent, RunMessage } from '../../../engines/simulate/run.js';
 import type { Value } from '../../../model/values/value.js';
 import {
@@ -7,8 +7,8 @@ import {
   checkRecord,
   checkString,
   invalidArgument,
-} from '../../../util/argument-checks.js';
-import { ArgumentError } from '../../../util/errors.js';
+} from '../../../util/arguments/argument-checks.js';
+import { ArgumentError } from '../../../util/arguments/errors.js';
 import { formatNumeral } from '../../core/format-text.js';
 import type { Point } from '../../core/geometry.js';
 import { findRounds, type Round } from '../../narration/rounds.js';

@@ -3,7 +3,7 @@ import { attackRecords } from '../../../engines/fuzz/timed/attack-record.js';
 import type { Run, RunMessage } from '../../../engines/simulate/run.js';
 import type { Partition } from '../../../model/network.js';
 import type { Value } from '../../../model/values/value.js';
-import { ArgumentError } from '../../../util/errors.js';
+import { ArgumentError } from '../../../util/arguments/errors.js';
 import { resolveNodeNames } from '../../core/check-arguments.js';
 import { formatQuantity } from '../../core/format-text.js';
 import { createCondenser, isSignerField } from '../../narration/certificates.js';

@@ -1,10 +1,10 @@
 /* What a diagram shows unasked of a run whose nodes are wrapped by `snapshotting`. */
-import { runSystems } from '../../../engines/simulate/result-provenance.js';
+import { runSystems } from '../../../engines/results/result-provenance.js';
 import type { Run, RunEvent } from '../../../engines/simulate/run.js';
 import { type PlacedSnapshot, snapshotOf } from '../../../experiments/snapshots/assemble-snapshot.js';
 import { MARKER_LOST } from '../../../experiments/snapshots/snapshot-experiment.js';
 import type { Value } from '../../../model/values/value.js';
-import { distinct, sum } from '../../../util/collections.js';
+import { distinct, sum } from '../../../util/algorithms/collections.js';
 import { isPlain } from '../../core/theme.js';
 import { describeValue, listFields, readField } from '../../narration/describe-value.js';
 import { formatArrowLabel, getMessageType } from '../../narration/message-labels.js';

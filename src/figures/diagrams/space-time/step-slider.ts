@@ -1,6 +1,6 @@
 import type { RunMessage } from '../../../engines/simulate/run.js';
 import type { Value } from '../../../model/values/value.js';
-import { groupBy } from '../../../util/collections.js';
+import { groupBy } from '../../../util/algorithms/collections.js';
 import type { PlotlyPart } from '../../core/figure-types.js';
 import { escapeMarkup, formatQuantity } from '../../core/format-text.js';
 import type { Point } from '../../core/geometry.js';

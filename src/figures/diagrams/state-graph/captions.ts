@@ -10,7 +10,7 @@ import type { PendingEvent } from '../../../engines/state-space/local-transition
 import type { Move } from '../../../engines/state-space/moves.js';
 import type { System } from '../../../model/system.js';
 import type { Value } from '../../../model/values/value.js';
-import { formatList } from '../../../util/format-text.js';
+import { formatList } from '../../../util/text/format-text.js';
 import { capitalize, formatQuantity, formatSettings, isShare, truncate } from '../../core/format-text.js';
 import { describeValue } from '../../narration/describe-value.js';
 import { isUnnamed } from '../create-diagram.js';

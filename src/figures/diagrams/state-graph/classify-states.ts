@@ -1,7 +1,7 @@
 import type { StateGraph } from '../../../engines/explore/state-graph.js';
 import { canonicalJson, type Value } from '../../../model/values/value.js';
-import { distinct } from '../../../util/collections.js';
-import { formatList } from '../../../util/format-text.js';
+import { distinct } from '../../../util/algorithms/collections.js';
+import { formatList } from '../../../util/text/format-text.js';
 import { BIVALENT, FAINT, PAPER, type SeriesStyle, seriesStyle } from '../../core/theme.js';
 import { describeValue } from '../../narration/describe-value.js';
 

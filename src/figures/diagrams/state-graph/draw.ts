@@ -1,5 +1,5 @@
 import { findTerminalStates, type StateEdge, type StateGraph } from '../../../engines/explore/state-graph.js';
-import { groupBy } from '../../../util/collections.js';
+import { groupBy } from '../../../util/algorithms/collections.js';
 import type { PlotlyPart } from '../../core/figure-types.js';
 import { escapeMarkup } from '../../core/format-text.js';
 import type { Point, Segment } from '../../core/geometry.js';

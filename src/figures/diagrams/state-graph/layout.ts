@@ -1,6 +1,6 @@
 import { coordCenter, decrossTwoLayer, graph as emptyGraph, layeringSimplex, sugiyama } from 'd3-dag';
 import type { StateEdge } from '../../../engines/explore/state-graph.js';
-import { stronglyConnectedComponents } from '../../../util/strongly-connected-components.js';
+import { stronglyConnectedComponents } from '../../../util/algorithms/strongly-connected-components.js';
 import type { Point } from '../../core/geometry.js';
 import { textWidth } from '../../core/text-layout.js';
 import { FONT_SIZE, MARGIN, MAX_WIDTH, WIDTH } from '../../core/theme.js';

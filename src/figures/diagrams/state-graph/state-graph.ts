@@ -7,8 +7,8 @@ import {
   type StateGraph,
 } from '../../../engines/explore/state-graph.js';
 import type { Value } from '../../../model/values/value.js';
-import { formatValue, invalidArgument } from '../../../util/argument-checks.js';
-import { ArgumentError } from '../../../util/errors.js';
+import { formatValue, invalidArgument } from '../../../util/arguments/argument-checks.js';
+import { ArgumentError } from '../../../util/arguments/errors.js';
 import { resolveNodeNames, suggestMissingCall } from '../../core/check-arguments.js';
 import type { Figure } from '../../core/figure.js';
 import type { Row } from '../../core/figure-types.js';

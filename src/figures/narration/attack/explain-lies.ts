@@ -4,8 +4,8 @@ import { findStrings, isLeaf } from '../../../engines/fuzz/timed/message-parts.j
 import type { RunMessage } from '../../../engines/results/run-record.js';
 import { isSignature } from '../../../model/signature-formats.js';
 import { deepEqual, type Value } from '../../../model/values/value.js';
-import { groupBy } from '../../../util/collections.js';
-import { formatList } from '../../../util/format-text.js';
+import { groupBy } from '../../../util/algorithms/collections.js';
+import { formatList } from '../../../util/text/format-text.js';
 import { formatQuantity } from '../../core/format-text.js';
 import { isSignerField } from '../certificates.js';
 import { describeNested, diffStates } from '../describe-value.js';

@@ -1,7 +1,7 @@
 /* Chooses the steps of an attack that are worth telling, and groups like ones into scenes. */
 import type { Run, RunEvent, RunMessage } from '../../../engines/results/run-record.js';
 import { deepEqual, type Value } from '../../../model/values/value.js';
-import { groupBy } from '../../../util/collections.js';
+import { groupBy } from '../../../util/algorithms/collections.js';
 import { listFields } from '../describe-value.js';
 import { getMessageType } from '../message-labels.js';
 import { repeatEvent } from '../repeat-event.js';

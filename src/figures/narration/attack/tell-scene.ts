@@ -5,8 +5,8 @@
  */
 import type { RunEvent, RunMessage } from '../../../engines/results/run-record.js';
 import { deepEqual, type Value } from '../../../model/values/value.js';
-import { distinct, groupBy } from '../../../util/collections.js';
-import { formatList } from '../../../util/format-text.js';
+import { distinct, groupBy } from '../../../util/algorithms/collections.js';
+import { formatList } from '../../../util/text/format-text.js';
 import { formatQuantity } from '../../core/format-text.js';
 import { isSignerField } from '../certificates.js';
 import {

@@ -3,8 +3,8 @@ import { findStrings, isLeaf } from '../../../engines/fuzz/timed/message-parts.j
 import type { Run } from '../../../engines/results/run-record.js';
 import { holdsSignature } from '../../../model/signature-formats.js';
 import type { Value } from '../../../model/values/value.js';
-import { groupBy } from '../../../util/collections.js';
-import { formatList } from '../../../util/format-text.js';
+import { groupBy } from '../../../util/algorithms/collections.js';
+import { formatList } from '../../../util/text/format-text.js';
 import { resolveNodeNames } from '../../core/check-arguments.js';
 import { condenseCertificates, SignatureIndex } from '../certificates.js';
 import { describeMessage, describeNested, listFields } from '../describe-value.js';

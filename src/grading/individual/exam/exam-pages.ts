@@ -19,8 +19,8 @@ import {
   REPAIR_TASK,
 } from '../../../assignments/problems/problem-text.js';
 import { spaceTime } from '../../../figures/diagrams/space-time/space-time.js';
-import { isRecord } from '../../../util/argument-checks.js';
-import { formatList } from '../../../util/format-text.js';
+import { isRecord } from '../../../util/arguments/argument-checks.js';
+import { formatList } from '../../../util/text/format-text.js';
 import { describeNotation, type PseudocodeLine, writePseudocode } from './pseudocode.js';
 
 export interface NumberedLine extends PseudocodeLine {

@@ -1,4 +1,4 @@
-import { decodeFile } from '../../../util/decode-text.js';
+import { decodeFile } from '../../../util/text/decode-text.js';
 import { editOverrides, listRowTargets, type OverrideEdit } from '../../settings/edit-overrides.js';
 import { findNotebookName } from '../../settings/notebook-names.js';
 import { addByteOrderMark, formatRowKey, unescapeFormula } from '../../settings/override-rows.js';

@@ -1,4 +1,4 @@
-import { formatShortPercent } from '../../../util/format-text.js';
+import { formatShortPercent } from '../../../util/text/format-text.js';
 import { createAnnouncer } from '../../page/announcer.js';
 import { captureKeys, html, setAttributes, setText, svg } from '../../page/dom.js';
 import type { RenderContext } from '../../page/model.js';

@@ -1,6 +1,6 @@
 // @module-tag long
 import { afterEach, expect, test, vi } from 'vitest';
-import { CachePolicy } from '../../../../src/engines/cache-policy.js';
+import { CachePolicy } from '../../../../src/engines/state-space/cache-policy.js';
 import {
   consistency,
   type FuzzOptions,

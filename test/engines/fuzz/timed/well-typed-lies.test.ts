@@ -19,7 +19,7 @@ import {
   verify,
 } from 'quorumlab';
 import { describe, expect, test } from 'vitest';
-import { runAsCheck } from '../../../../src/engines/question/check-scope.js';
+import { runAsCheck } from '../../../../src/engines/faults/check-scope.js';
 import { chooseByTier, runsReleaseTier } from '../../../support/release-tier.js';
 import { listMissingChecks } from '../../models/byzantine/missing-checks.mjs';
 import {

@@ -6,8 +6,8 @@ import { plotlySpecification } from '../../../../dist/figures/core/to-plotly.js'
 import { formatFigureCsv } from '../../../../dist/figures/saving/figure-csv.js';
 import { type Output, planSave, printWarnings, sizeOf } from '../../../../dist/figures/saving/plan-save.js';
 import { parseEnding, type SaveOptions } from '../../../../dist/figures/saving/save-options.js';
-import { ArgumentError } from '../../../../dist/util/errors.js';
-import { expandPath } from '../../../../dist/util/user-path.js';
+import { ArgumentError } from '../../../../dist/util/arguments/errors.js';
+import { expandPath } from '../../../../dist/util/files/user-path.js';
 import { page } from '../../worker/page-proxy.js';
 import type { File, Picture } from '../../worker-messages.js';
 

@@ -1,0 +1,41 @@
+/**
+ * The internals that a serialized task imports instead of copying. Some have state or identity that a copy would lose.
+ */
+export * from '../../model/actions.js';
+export * from '../../model/compose-roles.js';
+export * from '../../model/event.js';
+export * from '../../model/fast-paths/direct-stepper.js';
+export * from '../../model/faults.js';
+export * from '../../model/network.js';
+export * from '../../model/network-requirements.js';
+export * from '../../model/probabilistic-traitor.js';
+export * from '../../model/role.js';
+export * from '../../model/sequential-object.js';
+export * from '../../model/signature-log.js';
+export { BoundHandler, bindHandler, findHandler, getSelf } from '../../model/step/bound-handler.js';
+export * from '../../model/step/handler-result.js';
+export * from '../../model/step/local-step.js';
+export * from '../../model/stop-after-sends.js';
+export * from '../../model/system.js';
+export * from '../../model/values/freeze-canonical.js';
+export * from '../../model/values/value.js';
+export * from '../../model/voter-set.js';
+export * from '../../stats/histogram.js';
+export * from '../../stats/stdlib/binomial-cdf.js';
+export * from '../../stats/stdlib/special-functions.js';
+export * from '../../util/algorithms/collections.js';
+export * from '../../util/algorithms/drain-generator.js';
+export * from '../../util/arguments/argument-checks.js';
+export * from '../../util/arguments/errors.js';
+export * from '../../util/side-effects/mute-console.js';
+export * from '../../util/text/format-text.js';
+export { createTaskWorker } from '../batches/spare-cores.js';
+export { createBatchRunner } from '../fuzz/batches.js';
+export * from '../results/end-state.js';
+export * from '../simulate/count-outcomes.js';
+export * from '../simulate/measure.js';
+export * from '../simulate/run.js';
+export * from '../state-space/properties.js';
+export * from '../sweep/build-point.js';
+export { createSizeRunner } from '../tolerance/size-tasks.js';
+export { createRateRunner } from '../worst-case/rate-tasks.js';
