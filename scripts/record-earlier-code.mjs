@@ -4,10 +4,10 @@ import { execFileSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { createAssignmentSheet } from '../dist/grading/assignment-sheet.js';
+import { createAssignmentSheet } from '../dist/grading/cells/assignment-sheet.js';
+import { createStudentCopy } from '../dist/grading/cells/student-copy.js';
+import { findWrittenAnswers } from '../dist/grading/cells/written-answers.js';
 import { selectAround } from '../dist/grading/marking/student-work.js';
-import { createStudentCopy } from '../dist/grading/student-copy.js';
-import { findWrittenAnswers } from '../dist/grading/written-answers.js';
 import { toFileCells } from '../dist/jupyter/parse-ipynb.js';
 
 const COMMITS = [

@@ -4,7 +4,7 @@
  * @module parallel
  */
 
-export { type CourseGrade, type CourseOptions, gradeCourse } from './grading/grade-course.node.js';
+export { type CourseGrade, type CourseOptions, gradeCourse } from './grading/class/grade-course.node.js';
 export {
   type ParallelOptions,
   type Runnable,

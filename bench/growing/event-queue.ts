@@ -2,8 +2,8 @@
  * A binary heap of events for the hand-written simulators, and the random streams of `sample`, so that they run
  * identical trials.
  */
-import { drawDelay } from '../../dist/engines/state-space/random-delays.js';
-import { createStream, drawFrom, trialStreams } from '../../dist/engines/state-space/random-streams.js';
+import { drawDelay } from '../../dist/engines/random/random-delays.js';
+import { createStream, drawFrom, trialStreams } from '../../dist/engines/random/random-streams.js';
 import type { RandomDelay } from '../../dist/model/network.js';
 
 const stream = createStream();

@@ -3,7 +3,7 @@
 import fc from 'fast-check';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { Figure } from '../../src/figures/core/figure.js';
+import { Figure } from '../../src/figures/figure/figure.js';
 import { openBrowser } from '../../test/browser/launch-browser.js';
 import type { Drawing, PlotlyPart, Size } from '../src/figure-types.js';
 import { renderHtml } from '../src/html.js';

@@ -1,7 +1,7 @@
 /** A user's own plot shows the same in `panels` as alone, or is refused. */
 import { expect, test } from 'vitest';
 import { panels } from '../../src/figures/charts/panels.js';
-import { Figure } from '../../src/figures/core/figure.js';
+import { Figure } from '../../src/figures/figure/figure.js';
 import { drawn, elements } from './render-helpers.js';
 
 const x = ['three', 'five'];

@@ -1,6 +1,6 @@
 /** Subplots of a user's own plot: no label covers another, or a warning says that it does. */
 import { expect, test } from 'vitest';
-import { Figure } from '../../src/figures/core/figure.js';
+import { Figure } from '../../src/figures/figure/figure.js';
 import { planSave, sizeOf } from '../../src/figures/saving/plan-save.js';
 import { checkPicture } from '../src/render-formats.js';
 import { drawn, elements } from './render-helpers.js';

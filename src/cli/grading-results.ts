@@ -4,15 +4,9 @@ import { readFile } from 'node:fs/promises';
 import { basename, dirname, join, relative, resolve, sep } from 'node:path';
 import { stderr, stdout } from 'node:process';
 import { formatQuantity } from '../figures/core/format-text.js';
-import {
-  formatChange,
-  formatKept,
-  HOW_TO_FORGET,
-  HOW_TO_REGRADE,
-  STILL_SHOWN,
-} from '../grading/gradebook/changed-grades.js';
-import { type ClassPageOptions, renderClassPage } from '../grading/gradebook/class-page.js';
-import type { ClassResults } from '../grading/gradebook/grade-class.node.js';
+import type { ClassResults } from '../grading/class/grade-class.node.js';
+import { type ClassPageOptions, renderClassPage } from '../grading/feedback/class-page.js';
+import { nameStudentPages, renderStudentPage, toFileName } from '../grading/feedback/student-page.js';
 import {
   awaitsMark,
   collapseGroups,
@@ -33,11 +27,17 @@ import {
 } from '../grading/gradebook/gradebook-csv.js';
 import { isGraderPage } from '../grading/gradebook/html-page.js';
 import { differInPossiblePoints } from '../grading/gradebook/possible-points.js';
-import { nameStudentPages, renderStudentPage, toFileName } from '../grading/gradebook/student-page.js';
+import { differInLateness } from '../grading/gradebook/review.js';
 import { renderAnswers } from '../grading/marking/render-answers.node.js';
-import { differInLateness } from '../grading/marking/review.js';
+import {
+  formatChange,
+  formatKept,
+  HOW_TO_FORGET,
+  HOW_TO_REGRADE,
+  STILL_SHOWN,
+} from '../grading/record/changed-grades.js';
 import { addByteOrderMark, OVERRIDE_COLUMNS } from '../grading/settings/override-rows.js';
-import { readText, type Warn } from '../grading/settings/read-text.node.js';
+import { readText, type Warn } from '../grading/text/read-text.node.js';
 import { removeFile, writeFileAtomically } from '../util/files/atomic-write.node.js';
 import { ignoreInGit } from '../util/files/ignore-in-git.node.js';
 import { isSameFile } from '../util/files/same-file.node.js';
@@ -200,9 +200,9 @@ async function writePlatformFiles(
   warn: Warn,
 ): Promise<readonly RecordedTotal[]> {
   // Loaded on demand, like the rest of the grader, so that other commands start quickly.
-  const { fillWorksheet } = await import('../grading/gradebook/fill-worksheet.node.js');
+  const { fillWorksheet } = await import('../grading/feedback/fill-worksheet.node.js');
   const { packCanvasFeedback, packMoodleFeedback } = await import(
-    '../grading/gradebook/feedback-archives.node.js'
+    '../grading/feedback/feedback-archives.node.js'
   );
   // Either of Moodle's files may be refused, and then neither is written.
   const files = new Map<string, string | Uint8Array>();

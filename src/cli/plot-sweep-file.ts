@@ -1,8 +1,8 @@
 import { parse } from 'node:path';
 import { stderr } from 'node:process';
 import { lossCurve } from '../figures/charts/loss-curve.js';
-import type { Figure } from '../figures/core/figure.js';
 import { slugify } from '../figures/core/format-text.js';
+import type { Figure } from '../figures/figure/figure.js';
 import { loadSweepFile } from '../sweep-files/load-sweep.node.js';
 import { listMeasures } from '../sweep-files/tabulate-sweep.js';
 import { ArgumentError } from '../util/arguments/errors.js';

@@ -105,3 +105,6 @@ export const toRecord = (value: unknown): Fields => (isRecord(value) ? value : {
 /** Notebooks store text either as one string or as an array of lines. */
 export const joinLines = (text: unknown): string =>
   (Array.isArray(text) ? text : [text]).filter((line) => typeof line === 'string').join('');
+
+/** The type of an output that holds a plot. */
+export const PLOTLY = 'application/vnd.plotly.v1+json';

@@ -1,6 +1,6 @@
 import { type ExploreOptions, explore } from '../engines/explore/explore.js';
+import type { Property } from '../engines/properties/properties.js';
 import type { Run } from '../engines/simulate/run.js';
-import type { Property } from '../engines/state-space/properties.js';
 import type { System } from '../model/system.js';
 import { ArgumentError } from '../util/arguments/errors.js';
 

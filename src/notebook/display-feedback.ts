@@ -3,11 +3,11 @@ import { formatItems, splitMessage } from '../assignments/shared/message-parts.j
 import { listSteps } from '../engines/results/list-steps.js';
 import type { Run } from '../engines/results/run-record.js';
 import { resolveNodeNames } from '../figures/core/check-arguments.js';
-import type { Figure } from '../figures/core/figure.js';
 import { escapeMarkup, formatQuantity } from '../figures/core/format-text.js';
 import { isTabular, listTableNames, roundTable } from '../figures/diagrams/round-table/round-table.js';
 import { spaceTime } from '../figures/diagrams/space-time/space-time.js';
 import { verdictMatrix } from '../figures/diagrams/verdict-matrix.js';
+import type { Figure } from '../figures/figure/figure.js';
 import { type Displayable, displaySymbol, type MimeBundle } from '../jupyter/display.js';
 import { createHtmlBundle, enableMath } from '../jupyter/html-bundle.js';
 import { ArgumentError } from '../util/arguments/errors.js';

@@ -3,10 +3,10 @@
 import { attackRecords } from '../engines/fuzz/timed/attack-record.js';
 import { formatSteps, type ListedStep } from '../engines/results/list-steps.js';
 import type { Run } from '../engines/results/run-record.js';
-import type { Figure } from '../figures/core/figure.js';
 import { escapeMarkup } from '../figures/core/format-text.js';
 import { isTabular, roundTable } from '../figures/diagrams/round-table/round-table.js';
 import { type SpaceTimeOptions, spaceTime } from '../figures/diagrams/space-time/space-time.js';
+import type { Figure } from '../figures/figure/figure.js';
 import { ArgumentError } from '../util/arguments/errors.js';
 import { toSvgUrl } from '../util/text/svg-url.js';
 

@@ -26,8 +26,8 @@ import {
   REPAIR_TASK,
 } from '../assignments/problems/problem-text.js';
 import type { Finding } from '../assignments/shared/feedback.js';
+import { consistency } from '../engines/properties/properties.js';
 import type { Run } from '../engines/simulate/run.js';
-import { consistency } from '../engines/state-space/properties.js';
 import { type Displayable, displaySymbol, markdown } from '../jupyter/display.js';
 import { getKernel } from '../jupyter/kernel-bridge.js';
 import { checkInteger, formatValue } from '../util/arguments/argument-checks.js';

@@ -1,6 +1,6 @@
 /** Does the work of a notebook's first figure while the student reads. The kernel finds this module through package.json. */
 import { run } from '../engines/simulate/run.js';
-import type { Figure } from '../figures/core/figure.js';
+import type { Figure } from '../figures/figure/figure.js';
 import { spaceTime } from '../figures/index.js';
 import { findExporter } from '../figures/saving/load-exporter.node.js';
 import { sizeOf } from '../figures/saving/plan-save.js';

@@ -6,11 +6,11 @@ import Tinypool from 'tinypool';
 import { type Batch, BatchPlanner, type TrialRange } from '../engines/batches/batch-planner.js';
 import { workerExecArgv } from '../engines/batches/worker-exec-argv.node.js';
 import {
-  areCountsEqual,
   createUnreproducedError,
   type FallbackPolicy,
   WorkerAudit,
 } from '../engines/batches/worker-policy.js';
+import { areCountsEqual } from '../engines/simulate/count-outcomes.js';
 import {
   addCounts,
   addStage,

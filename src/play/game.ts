@@ -1,3 +1,4 @@
+import { checkProperties, evaluatePredicate, type Property } from '../engines/properties/properties.js';
 import { admitSystem } from '../engines/state-space/admit-system.js';
 import {
   applyFaults,
@@ -5,7 +6,6 @@ import {
   type FaultRules,
   resolveFaults,
 } from '../engines/state-space/fault-rules.js';
-import { checkProperties, evaluatePredicate, type Property } from '../engines/state-space/properties.js';
 import { resolveNodeNames } from '../figures/core/check-arguments.js';
 import type { End, System } from '../model/system.js';
 import { distinct } from '../util/algorithms/collections.js';

@@ -1,6 +1,6 @@
 import { findDeadEvents } from '../engines/explore/reduction/dead-events.js';
 import { computeClosure } from '../engines/explore/reduction/local-reachability.js';
-import { buildEnd } from '../engines/results/end-state.js';
+import { buildEnd } from '../engines/properties/end-state.js';
 import { Behaviour } from '../engines/state-space/local-transitions.js';
 import type { EncodedMove, Move } from '../engines/state-space/moves.js';
 import { advanceRules } from '../engines/state-space/remaining-fault-budget.js';

@@ -1,8 +1,8 @@
+import { consistency, type Property, validity } from '../engines/properties/properties.js';
 import type { ExploreFaults } from '../engines/state-space/fault-rules.js';
 import { initialLocals } from '../engines/state-space/initial-local-states.js';
 import type { Move } from '../engines/state-space/moves.js';
 import { possibleMoves } from '../engines/state-space/possible-moves.js';
-import { consistency, type Property, validity } from '../engines/state-space/properties.js';
 import { Replay } from '../engines/state-space/replay.js';
 import type { End, System } from '../model/system.js';
 import { type Game, gameOf, type Wording } from './game.js';

@@ -1,7 +1,7 @@
+import { consistency, isAgreement, type Property } from '../engines/properties/properties.js';
 import type { Run, RunEvent } from '../engines/simulate/run.js';
 import { initialLocals } from '../engines/state-space/initial-local-states.js';
 import type { Move } from '../engines/state-space/moves.js';
-import { consistency, isAgreement, type Property } from '../engines/state-space/properties.js';
 import { Replay } from '../engines/state-space/replay.js';
 import { capitalize } from '../figures/core/format-text.js';
 import {

@@ -1,5 +1,5 @@
+import type { Seed } from '../engines/random/random-streams.js';
 import type { Sample } from '../engines/simulate/sample.js';
-import type { Seed } from '../engines/state-space/random-streams.js';
 import type { Parameters } from '../model/system.js';
 import type { Estimate } from '../stats/confidence-interval.js';
 import type { Provenance } from './tabulate-sweep.js';

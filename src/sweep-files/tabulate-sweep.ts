@@ -1,6 +1,6 @@
 import type { UnprovenPoint } from '../engines/built-ins/unproven-results.js';
+import type { Seed } from '../engines/random/random-streams.js';
 import type { Sample } from '../engines/simulate/sample.js';
-import type { Seed } from '../engines/state-space/random-streams.js';
 import type { Grid, Sweep } from '../engines/sweep/sweep.js';
 import type { ParameterSpec } from '../experiments/define-experiment.js';
 import { type Delay, serializeDelay } from '../model/network.js';

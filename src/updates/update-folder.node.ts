@@ -1,6 +1,6 @@
 import { statSync } from 'node:fs';
 import { basename, dirname, isAbsolute, join, relative, sep } from 'node:path';
-import { hideGuessResults } from '../grading/hide-guess-results.js';
+import { hideGuessResults } from '../grading/cells/hide-guess-results.js';
 import type { Notebook } from '../jupyter/notebook.js';
 import { ArgumentError } from '../util/arguments/errors.js';
 import { isSameFile } from '../util/files/same-file.node.js';

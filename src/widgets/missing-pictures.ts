@@ -1,8 +1,9 @@
 /** Draws the outputs that a notebook stores without a picture, for a report or a marking page. The notebook may be a submission. */
-import type { Figure } from '../figures/core/figure.js';
-import { figureFromPlotly } from '../figures/core/from-plotly.js';
+
 import { fitsTable, TABLE_LIMIT } from '../figures/diagrams/round-table/round-grid.js';
 import { drawGrid } from '../figures/diagrams/round-table/round-table.js';
+import type { Figure } from '../figures/figure/figure.js';
+import { figureFromPlotly } from '../figures/figure/from-plotly.js';
 import { joinLines, toRecord } from '../jupyter/parse-ipynb.js';
 import type { SavedGame } from '../play/saved-game.js';
 import { ArgumentError } from '../util/arguments/errors.js';

@@ -1,5 +1,5 @@
-import type { Figure } from '../figures/core/figure.js';
 import { escapeMarkup } from '../figures/core/format-text.js';
+import type { Figure } from '../figures/figure/figure.js';
 import { displaySymbol, type MimeBundle } from '../jupyter/display.js';
 import { getKernel } from '../jupyter/kernel-bridge.js';
 import { toSvgUrl } from '../util/text/svg-url.js';

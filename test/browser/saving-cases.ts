@@ -5,7 +5,7 @@ import type { Locator, Page } from 'playwright-core';
 import { beforeEach, describe, expect, onTestFinished, test } from 'vitest';
 import { ANSWER_PLACEHOLDER } from '../../src/assignments/authoring/notebook-text.ts';
 import { NAME_PLACEHOLDER } from '../../src/assignments/shared/per-student-cases.ts';
-import { PROMPT } from '../../src/grading/release/remove-secrets.ts';
+import { PROMPT } from '../../src/grading/cells/remove-secrets.ts';
 import { openDocument } from './jupyterlab-fixture.ts';
 import { cellAt, choose } from './notebook-helpers.ts';
 

@@ -3,8 +3,8 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { AuditedSimulation } from '../../dist/engines/simulate/audited-simulation.js';
+import { trialStreams } from '../../src/engines/random/random-streams.js';
 import { findSystemMistake } from '../../src/engines/simulate/check-setup.js';
-import { trialStreams } from '../../src/engines/state-space/random-streams.js';
 import {
   type AnyRole,
   compare,

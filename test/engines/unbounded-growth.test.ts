@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { verify } from '../../src/assignments/authoring/verify.js';
 import { explore } from '../../src/engines/explore/explore.js';
+import { consistency } from '../../src/engines/properties/properties.js';
 import { solve } from '../../src/engines/solve/solve.js';
-import { consistency } from '../../src/engines/state-space/properties.js';
 import { paxosRound } from '../../src/experiments/paxos/paxos.js';
 import { referencePaxos } from '../../src/experiments/paxos/reference-paxos.js';
 import { raft } from '../../src/experiments/raft/raft.js';

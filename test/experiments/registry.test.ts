@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest';
 import { specifications } from '../../src/engines/built-ins/specification.js';
 import { withoutNotices } from '../../src/engines/built-ins/unproven-results.js';
-import { Random } from '../../src/engines/state-space/random.js';
+import { Random } from '../../src/engines/random/random.js';
 import type { ParameterSpec } from '../../src/experiments/define-experiment.js';
 import * as entry from '../../src/experiments/index.js';
 import { ArgumentError, type Experiment, experiments, range, type System, sample } from '../../src/index.js';

@@ -1,6 +1,6 @@
-import { Figure } from '../../src/figures/core/figure.js';
 import type { FigureParts, PlotlyPart } from '../../src/figures/core/figure-types.js';
 import { applyTheme } from '../../src/figures/core/theme.js';
+import { Figure } from '../../src/figures/figure/figure.js';
 
 /** A small figure with a bit of everything: sub- and superscripts, bold, two lines, bars, arrows, shapes. */
 export function example(changes: Partial<FigureParts> = {}, layout: PlotlyPart = {}): Figure {

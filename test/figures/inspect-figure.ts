@@ -1,4 +1,4 @@
-import type { Figure } from '../../src/figures/core/figure.js';
+import type { Figure } from '../../src/figures/figure/figure.js';
 
 /** What the tests read of a plotly trace. */
 export interface Trace {

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { PRACTICE } from '../../src/assignments/practice-exercises.js';
 import { RETIRED } from '../../src/assignments/retired/retired-assignments.js';
 import { withStudentQuestions } from '../../src/assignments/shared/per-student-questions.js';
-import type { CellGrade } from '../../src/grading/grade.js';
+import type { CellGrade } from '../../src/grading/runner/grade.js';
 import { check } from '../../src/notebook/check-assignments.js';
 import { isLongAssignment } from '../assignments/shared/long-assignments.js';
 import { chooseByTier, runsReleaseTier } from '../support/release-tier.js';

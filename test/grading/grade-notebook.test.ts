@@ -3,15 +3,15 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { fingerprint } from '../../export/src/report/select-answers.js';
-import type { GradingJob } from '../../src/grading/grade.js';
-import { pickBestGrade } from '../../src/grading/grade.js';
-import { fingerprintGrader } from '../../src/grading/grader-fingerprint.node.js';
 import {
   compareWithHandouts,
   fingerprintCell,
   recordCells,
   recordHandout,
-} from '../../src/grading/handout-cells.node.js';
+} from '../../src/grading/cells/handout-cells.node.js';
+import { fingerprintGrader } from '../../src/grading/grader/grader-fingerprint.node.js';
+import type { GradingJob } from '../../src/grading/runner/grade.js';
+import { pickBestGrade } from '../../src/grading/runner/grade.js';
 import { runNotebook } from '../../src/grading/runner/run-notebook.node.js';
 import { parseNotebookCells } from '../../src/jupyter/parse-ipynb.js';
 import { createConflictNote } from '../../src/updates/update-notes.js';

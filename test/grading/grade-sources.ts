@@ -1,10 +1,10 @@
-import type { CellGrade } from '../../src/grading/grade.js';
 import {
   gradeNotebook,
   type NotebookOptions,
   pickBestGrades,
-} from '../../src/grading/grade-notebook.node.js';
-import type { Grader } from '../../src/grading/grader-pool.node.js';
+} from '../../src/grading/grader/grade-notebook.node.js';
+import type { CellGrade } from '../../src/grading/runner/grade.js';
+import type { Grader } from '../../src/grading/runner/grader-pool.node.js';
 import { runNotebook } from '../../src/grading/runner/run-notebook.node.js';
 import type { FileCell } from '../../src/jupyter/parse-ipynb.js';
 

@@ -1,8 +1,8 @@
 // @module-tag long
 import type { ChildProcess } from 'node:child_process';
 import { afterAll, expect, onTestFinished, test, vi } from 'vitest';
-import type { GradingJob } from '../../dist/grading/grade.js';
-import { GraderPool, type Report } from '../../dist/grading/grader-pool.node.js';
+import type { GradingJob } from '../../dist/grading/runner/grade.js';
+import { GraderPool, type Report } from '../../dist/grading/runner/grader-pool.node.js';
 import { CPU_LIMITS } from '../../dist/sandbox/limits.js';
 import { addForRelease } from '../support/release-tier.js';
 import { gradeSources } from './grade-sources.js';

@@ -1,4 +1,4 @@
-import type { Grade } from '../../src/grading/grade.js';
+import type { Grade } from '../../src/grading/runner/grade.js';
 
 /** A description, the expected verdict and points, and the cell. All but two attempt `bothAttack` or `acceptor`. */
 type Hostile = readonly [what: string, verdict: Grade['verdict'], points: number, cell: string];

@@ -1,7 +1,7 @@
 /** A teacher's check may use an answer in ways that no built-in one does. Each verdict is compared with a direct call. */
 // @module-tag long
 import { expect, test } from 'vitest';
-import { findCheck } from '../../src/grading/find-assignments.js';
+import { findCheck } from '../../src/grading/cells/find-assignments.js';
 import { gradeSources } from './grade-sources.js';
 
 const CLOCK = 'class { t = [0]; get time() { return this.t[0]; } tick() { this.t[0]++; } }';

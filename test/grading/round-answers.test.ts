@@ -1,8 +1,8 @@
 /** An answer that `inRounds` has made gets the verdict of a notebook, including its proof. */
 // @module-tag long
 import { expect, test } from 'vitest';
-import { Random } from '../../src/engines/state-space/random.js';
-import { type CourseChecks, findCheck } from '../../src/grading/find-assignments.js';
+import { Random } from '../../src/engines/random/random.js';
+import { type CourseChecks, findCheck } from '../../src/grading/cells/find-assignments.js';
 import * as library from '../../src/index.js';
 import { chooseByTier } from '../support/release-tier.js';
 import { requireCases } from '../support/require-cases.js';

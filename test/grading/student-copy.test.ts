@@ -2,9 +2,9 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { createAssignmentSheet } from '../../src/grading/assignment-sheet.js';
-import { createStudentCopy, type Notebook } from '../../src/grading/student-copy.js';
-import { findWrittenAnswers } from '../../src/grading/written-answers.js';
+import { createAssignmentSheet } from '../../src/grading/cells/assignment-sheet.js';
+import { createStudentCopy, type Notebook } from '../../src/grading/cells/student-copy.js';
+import { findWrittenAnswers } from '../../src/grading/cells/written-answers.js';
 import { collectDiagnostics } from '../examples/expected-values.js';
 
 const markdown = (source: string) => ({ cell_type: 'markdown', source, metadata: {} });

@@ -1,10 +1,10 @@
 /** Courses with the line ends, paths and file names of Windows. */
 import { expect, test } from 'vitest';
-import { createAssignmentSheet } from '../../src/grading/assignment-sheet.js';
-import { createCourseFiles } from '../../src/grading/course-template.node.js';
+import { createAssignmentSheet } from '../../src/grading/cells/assignment-sheet.js';
+import { createStudentCopy } from '../../src/grading/cells/student-copy.js';
+import { nameStudentPages } from '../../src/grading/feedback/student-page.js';
 import type { Gradebook } from '../../src/grading/gradebook/gradebook.js';
-import { nameStudentPages } from '../../src/grading/gradebook/student-page.js';
-import { createStudentCopy } from '../../src/grading/student-copy.js';
+import { createCourseFiles } from '../../src/grading/nbgrader/course-template.node.js';
 
 test("a student page's file name never starts with a Windows device name", () => {
   const students = ['con.murphy', 'Aux', 'Connie'].map((name) => ({ name }));

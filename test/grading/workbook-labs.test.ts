@@ -1,6 +1,6 @@
 // @module-tag long
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { GraderPool } from '../../src/grading/grader-pool.node.js';
+import { GraderPool } from '../../src/grading/runner/grader-pool.node.js';
 import { buildCell } from '../assignments/paxos-lab/answers.js';
 import { PER_SLOT } from '../assignments/paxos-lab/compacting-designs.js';
 import { PATIENCE } from '../patience.js';

@@ -1,10 +1,10 @@
 /** What a machine is told when plain JavaScript would remember more than the data of its state. */
 import { expect, test } from 'vitest';
 import { explore } from '../../src/engines/explore/explore.js';
+import { always } from '../../src/engines/properties/properties.js';
 import { run } from '../../src/engines/simulate/run.js';
 import { sample } from '../../src/engines/simulate/sample.js';
 import { solve } from '../../src/engines/solve/solve.js';
-import { always } from '../../src/engines/state-space/properties.js';
 import { together } from '../../src/model/compose-roles.js';
 import { machine } from '../../src/model/machine/machine.js';
 import { system } from '../../src/model/system.js';

@@ -3,10 +3,10 @@
 import { expect, test } from 'vitest';
 import { explore } from '../../src/engines/explore/explore.js';
 import { fuzz } from '../../src/engines/fuzz/fuzz.js';
+import { always } from '../../src/engines/properties/properties.js';
 import { run } from '../../src/engines/simulate/run.js';
 import { sample } from '../../src/engines/simulate/sample.js';
 import { solve } from '../../src/engines/solve/solve.js';
-import { always } from '../../src/engines/state-space/properties.js';
 import { machine } from '../../src/model/machine/machine.js';
 import { system } from '../../src/model/system.js';
 import { canonicalJson } from '../../src/model/values/value.js';

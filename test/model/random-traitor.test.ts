@@ -2,9 +2,9 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { explore } from '../../src/engines/explore/explore.js';
+import { always } from '../../src/engines/properties/properties.js';
 import { type Run, run } from '../../src/engines/simulate/run.js';
 import { countOutcomes } from '../../src/engines/simulate/sample.js';
-import { always } from '../../src/engines/state-space/properties.js';
 import { broadcast, decide, flip, send, setTimer } from '../../src/model/actions.js';
 import type { Crash } from '../../src/model/faults.js';
 import { type Perhaps, perhaps } from '../../src/model/probabilistic-traitor.js';

@@ -1,8 +1,8 @@
 // @module-tag long
 import { expect, test } from 'vitest';
 import { fuzz } from '../../src/engines/fuzz/fuzz.js';
+import { always } from '../../src/engines/properties/properties.js';
 import { run } from '../../src/engines/simulate/run.js';
-import { always } from '../../src/engines/state-space/properties.js';
 import { type Action, send } from '../../src/model/actions.js';
 import { type Context, machine } from '../../src/model/machine/machine.js';
 import { role } from '../../src/model/role.js';

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { explore } from '../../src/engines/explore/explore.js';
+import { always } from '../../src/engines/properties/properties.js';
 import { run } from '../../src/engines/simulate/run.js';
 import { sample } from '../../src/engines/simulate/sample.js';
 import { solve } from '../../src/engines/solve/solve.js';
-import { always } from '../../src/engines/state-space/properties.js';
 import { broadcast, decide, send, setTimer, toss } from '../../src/model/actions.js';
 import { role } from '../../src/model/role.js';
 import { type Stopping, stopping } from '../../src/model/stop-after-sends.js';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
+import { consistency, decisionsIn } from '../../src/engines/properties/properties.js';
 import { run } from '../../src/engines/simulate/run.js';
-import { consistency, decisionsIn } from '../../src/engines/state-space/properties.js';
 import { judge } from '../../src/experiments/consensus/judge-candidates.js';
 import { paxosRound } from '../../src/experiments/paxos/paxos.js';
 import { spaceTime } from '../../src/figures/diagrams/space-time/space-time.js';

@@ -5,7 +5,7 @@ import { afterEach, describe, expect, test, vi } from 'vitest';
 import { assignment } from '../../src/assignments/authoring/assignment.js';
 import { verify } from '../../src/assignments/authoring/verify.js';
 import type { Feedback } from '../../src/assignments/shared/feedback.js';
-import { always } from '../../src/engines/state-space/properties.js';
+import { always } from '../../src/engines/properties/properties.js';
 import { displaySymbol } from '../../src/jupyter/display.js';
 import { broadcast, send } from '../../src/model/actions.js';
 import { machine } from '../../src/model/machine/machine.js';

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { explore } from '../../src/engines/explore/explore.js';
+import { always } from '../../src/engines/properties/properties.js';
 import { run } from '../../src/engines/simulate/run.js';
-import { always } from '../../src/engines/state-space/properties.js';
 import { replay } from '../../src/engines/state-space/replay.js';
 import { paxosRound } from '../../src/experiments/paxos/paxos.js';
 import { twoGenerals, twoGeneralsResend } from '../../src/experiments/two-generals.js';

@@ -2,9 +2,9 @@ import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { createAssignmentSheet } from '../../src/grading/assignment-sheet.js';
-import { createCourseFiles } from '../../src/grading/course-template.node.js';
-import { createStudentCopy, type Notebook } from '../../src/grading/student-copy.js';
+import { createAssignmentSheet } from '../../src/grading/cells/assignment-sheet.js';
+import { createStudentCopy, type Notebook } from '../../src/grading/cells/student-copy.js';
+import { createCourseFiles } from '../../src/grading/nbgrader/course-template.node.js';
 import { serializeNotebook } from '../../src/jupyter/notebook.js';
 import { folder, notebooks, python } from './load-notebooks.js';
 

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { hideGuessResults } from '../../src/grading/hide-guess-results.js';
+import { hideGuessResults } from '../../src/grading/cells/hide-guess-results.js';
 import { type Cell, getSource, type Notebook } from '../../src/jupyter/notebook.js';
 import { createPlanner } from '../../src/prerequisites/planner.js';
 import { listOutdatedCells, stampOutputs } from '../../src/prerequisites/stored-outputs.js';

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { explore } from '../../src/engines/explore/explore.js';
+import { always, eventually } from '../../src/engines/properties/properties.js';
 import { createRunner, type Run } from '../../src/engines/simulate/run.js';
-import { always, eventually } from '../../src/engines/state-space/properties.js';
 import { uniform } from '../../src/model/network.js';
 import { system } from '../../src/model/system.js';
 import {

@@ -1,9 +1,9 @@
 // @module-tag long
 import { describe, expect, test } from 'vitest';
 import { explore } from '../../src/engines/explore/explore.js';
+import { always, decisionsIn, sometimes } from '../../src/engines/properties/properties.js';
 import { sample } from '../../src/engines/simulate/sample.js';
 import type { ExploreFaults } from '../../src/engines/state-space/fault-rules.js';
-import { always, decisionsIn, sometimes } from '../../src/engines/state-space/properties.js';
 import { together } from '../../src/model/compose-roles.js';
 import type { Crash } from '../../src/model/faults.js';
 import { type NetworkOptions, uniform } from '../../src/model/network.js';

@@ -25,7 +25,7 @@ probe('src/cli/file.ts', "import { readFileSync } from 'node:fs';\n\nexport cons
 probe('kernel/src/contract.ts', "export type { A } from '../../src/jupyter/kernel-contract.js';\n");
 probe('kernel/src/shows.ts', "import '../../src/jupyter/display.js';\n");
 probe('kernel/src/package.ts', "import 'quorumlab';\n");
-probe('export/src/draws.ts', "import '../../src/figures/core/figure.js';\n");
+probe('export/src/draws.ts', "import '../../src/figures/figure/figure.js';\n");
 probe('src/engines/one.ts', "import { two } from './two.js';\n\nexport const one = () => two;\n");
 probe('src/engines/two.ts', "import { one } from './one.js';\n\nexport const two = () => one;\n");
 probe('src/figures/itself.ts', "import 'quorumlab';\n");

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { devices, type Page } from 'playwright-core';
 import { afterAll, beforeAll, beforeEach, describe, expect, onTestFinished, test } from 'vitest';
-import { hideGuessResults } from '../../src/grading/hide-guess-results.js';
+import { hideGuessResults } from '../../src/grading/cells/hide-guess-results.js';
 import { getSource, type Notebook } from '../../src/jupyter/notebook.js';
 import { stampRelease } from '../../src/updates/release-stamp.js';
 import { POLLING_MS } from '../browser/launch-browser.js';

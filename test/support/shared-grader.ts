@@ -1,6 +1,6 @@
 /** Lets a file's tests share one grading process, because starting one takes far longer than grading a small notebook. */
 import { beforeAll, onTestFinished, vi } from 'vitest';
-import { GraderPool } from '../../src/grading/grader-pool.node.js';
+import { GraderPool } from '../../src/grading/runner/grader-pool.node.js';
 
 let isShared = true;
 

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { beforeEach, expect, test } from 'vitest';
 import { foldSpoiler } from '../../src/assignments/authoring/notebook-text.js';
-import { hideGuessResults } from '../../src/grading/hide-guess-results.js';
+import { hideGuessResults } from '../../src/grading/cells/hide-guess-results.js';
 import { type Cell, getSource, type Notebook } from '../../src/jupyter/notebook.js';
 import { planUpdate, type Update } from '../../src/updates/plan-update.js';
 import { stampRelease } from '../../src/updates/release-stamp.js';

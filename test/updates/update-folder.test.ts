@@ -13,7 +13,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { zipSync } from 'fflate';
 import { beforeEach, describe, expect, test } from 'vitest';
-import { hideGuessResults } from '../../src/grading/hide-guess-results.js';
+import { hideGuessResults } from '../../src/grading/cells/hide-guess-results.js';
 import { type Cell, getSource, type Notebook } from '../../src/jupyter/notebook.js';
 import { stampRelease } from '../../src/updates/release-stamp.js';
 import { type FolderOptions, updateFolder } from '../../src/updates/update-folder.node.js';

@@ -1,6 +1,6 @@
 /** Widgets share state between a cell and the front end, which is mocked here. test/browser uses a real one. */
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import type { Figure } from '../../src/figures/core/figure.js';
+import type { Figure } from '../../src/figures/figure/figure.js';
 import { displaySymbol, show } from '../../src/jupyter/display.js';
 import type {
   Comm,

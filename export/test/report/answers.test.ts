@@ -3,8 +3,8 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'n
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { hideGuessResults } from '../../../src/grading/hide-guess-results.js';
-import { createStudentCopy, type Notebook } from '../../../src/grading/student-copy.js';
+import { hideGuessResults } from '../../../src/grading/cells/hide-guess-results.js';
+import { createStudentCopy, type Notebook } from '../../../src/grading/cells/student-copy.js';
 import { asText } from '../../src/report/parse-notebook.js';
 import { fingerprint } from '../../src/report/select-answers.js';
 import { code, display, markdown, openReport, plot } from './notebooks.js';

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { createStudentCopy, type Notebook } from '../../../src/grading/student-copy.js';
+import { createStudentCopy, type Notebook } from '../../../src/grading/cells/student-copy.js';
 import { createReport } from '../../src/report/index.js';
 import { asText } from '../../src/report/parse-notebook.js';
 import { SVG } from './notebooks.js';

@@ -1,4 +1,4 @@
-import { createPairedDelays } from '../../engines/state-space/random-delays.js';
+import { createPairedDelays } from '../../engines/random/random-delays.js';
 import { isPossibleFace, type NodeEvent, type Toss } from '../../model/event.js';
 import { type Local, localStep, UNSTARTED } from '../../model/step/local-step.js';
 import type { System } from '../../model/system.js';

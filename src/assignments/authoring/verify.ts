@@ -3,9 +3,9 @@ import { getCheckAuthor, runAsCheck } from '../../engines/faults/check-scope.js'
 import type { Restriction } from '../../engines/faults/suspects.js';
 import { fuzz, fuzzWithoutAdvice } from '../../engines/fuzz/fuzz.js';
 import type { FuzzOptions } from '../../engines/fuzz/options.js';
+import { checkProperties, type Property } from '../../engines/properties/properties.js';
 import { checkQuestion } from '../../engines/question/single-system.js';
 import type { ExploreFaults } from '../../engines/state-space/fault-rules.js';
-import { checkProperties, type Property } from '../../engines/state-space/properties.js';
 import { resolveNodeNames } from '../../figures/core/check-arguments.js';
 import { formatQuantity } from '../../figures/core/format-text.js';
 import { describeRestriction } from '../../figures/narration/describe-restriction.js';

@@ -1,5 +1,5 @@
+import { consistency, termination, unanimity } from '../../engines/properties/properties.js';
 import { run as simulate } from '../../engines/simulate/run.js';
-import { consistency, termination, unanimity } from '../../engines/state-space/properties.js';
 import { poseRoundProblem, tolerance } from '../../engines/tolerance/tolerance.js';
 import type { ProtocolSize, ToleranceRow } from '../../engines/tolerance/tolerance-rows.js';
 import { findRoundProtocol } from '../../model/in-rounds.js';

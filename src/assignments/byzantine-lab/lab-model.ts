@@ -1,9 +1,9 @@
 /** What the stages of the Byzantine lab have in common. */
 
 import { extractMoves } from '../../engines/explore/minimize.js';
+import type { Property } from '../../engines/properties/properties.js';
 import type { Run } from '../../engines/simulate/run.js';
 import { initialLocals } from '../../engines/state-space/initial-local-states.js';
-import type { Property } from '../../engines/state-space/properties.js';
 import { type AnyRole, checkRole } from '../../model/role.js';
 import type { System } from '../../model/system.js';
 import { listNodes } from '../../util/algorithms/collections.js';

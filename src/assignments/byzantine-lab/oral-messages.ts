@@ -1,7 +1,7 @@
+import { always, eventually, type Property } from '../../engines/properties/properties.js';
+import { Random } from '../../engines/random/random.js';
 import type { RunMessage } from '../../engines/results/run-record.js';
 import { type Run, run } from '../../engines/simulate/run.js';
-import { always, eventually, type Property } from '../../engines/state-space/properties.js';
-import { Random } from '../../engines/state-space/random.js';
 import type { AnyRole } from '../../model/role.js';
 import { type End, type System, system } from '../../model/system.js';
 import { ordersSent } from '../../protocols/byzantine/relay-paths.js';

@@ -1,6 +1,4 @@
 import { fuzz } from '../../engines/fuzz/fuzz.js';
-import type { RunMessage } from '../../engines/results/run-record.js';
-import { run as simulate } from '../../engines/simulate/run.js';
 import {
   always,
   atEnd,
@@ -8,7 +6,9 @@ import {
   eventually,
   type Property,
   totality,
-} from '../../engines/state-space/properties.js';
+} from '../../engines/properties/properties.js';
+import type { RunMessage } from '../../engines/results/run-record.js';
+import { run as simulate } from '../../engines/simulate/run.js';
 import { replay } from '../../engines/state-space/replay.js';
 import { type Action, listOtherNodes, send } from '../../model/actions.js';
 import { type AnyRole, mapHandlers, normalizeStep, type Self, type Step } from '../../model/role.js';

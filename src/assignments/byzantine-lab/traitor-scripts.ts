@@ -5,8 +5,8 @@
  * nodes' paths or invented ones.
  */
 
+import type { Random } from '../../engines/random/random.js';
 import type { RunMessage } from '../../engines/results/run-record.js';
-import type { Random } from '../../engines/state-space/random.js';
 import { send, setTimer } from '../../model/actions.js';
 import { type AnyRole, role } from '../../model/role.js';
 import { listNodes } from '../../util/algorithms/collections.js';

@@ -1,5 +1,5 @@
+import { always, type Property } from '../../engines/properties/properties.js';
 import { run } from '../../engines/simulate/run.js';
-import { always, type Property } from '../../engines/state-space/properties.js';
 import { machine } from '../../model/machine/machine.js';
 import { type AnyRole, checkRole } from '../../model/role.js';
 import { type End, type System, system } from '../../model/system.js';

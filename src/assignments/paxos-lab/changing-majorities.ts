@@ -1,6 +1,6 @@
 /* The runs in which a nemesis attacks the store. */
 import { linearizable } from '../../engines/linearizability/instrument-system.js';
-import { Random } from '../../engines/state-space/random.js';
+import { Random } from '../../engines/random/random.js';
 import { TransitionCache } from '../../engines/state-space/transition-cache.js';
 import type { AnyRole } from '../../model/role.js';
 import type { Finding } from '../shared/feedback.js';

@@ -2,8 +2,9 @@
  * Runs that are scheduled phase by phase instead of message by message. They reach several complete ballots, with the
  * answer's own timers and with up to seven nodes, which no affordable search does.
  */
+
+import { Random } from '../../engines/random/random.js';
 import type { Pending } from '../../engines/state-space/execution.js';
-import { Random } from '../../engines/state-space/random.js';
 import { TransitionCache } from '../../engines/state-space/transition-cache.js';
 import type { AnyRole } from '../../model/role.js';
 import { listNodes } from '../../util/algorithms/collections.js';

@@ -1,5 +1,5 @@
+import { always, decisionsIn, type Property } from '../../engines/properties/properties.js';
 import { MAX_BUDGET } from '../../engines/state-space/fault-rules.js';
-import { always, decisionsIn, type Property } from '../../engines/state-space/properties.js';
 import { send, setTimer } from '../../model/actions.js';
 import type { NetworkOptions } from '../../model/network.js';
 import {

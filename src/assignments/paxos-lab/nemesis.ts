@@ -1,6 +1,6 @@
 import { linearizable } from '../../engines/linearizability/instrument-system.js';
+import type { Random } from '../../engines/random/random.js';
 import type { Pending } from '../../engines/state-space/execution.js';
-import type { Random } from '../../engines/state-space/random.js';
 import type { Schedule, Sent } from './schedule.js';
 import { CLIENTS, findCall, SERVERS, startClients } from './store-system.js';
 

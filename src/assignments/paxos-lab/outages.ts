@@ -1,7 +1,7 @@
 /* Timed runs in which servers of the store go down. */
 import { linearizable } from '../../engines/linearizability/instrument-system.js';
-import { always } from '../../engines/state-space/properties.js';
-import { Random } from '../../engines/state-space/random.js';
+import { always } from '../../engines/properties/properties.js';
+import { Random } from '../../engines/random/random.js';
 import { TransitionCache } from '../../engines/state-space/transition-cache.js';
 import type { AnyRole } from '../../model/role.js';
 import type { End } from '../../model/system.js';

@@ -3,8 +3,8 @@
  * all. Each check here tests one ability, in short timed runs with writes only.
  */
 import { linearizable } from '../../engines/linearizability/instrument-system.js';
-import { always, type Property } from '../../engines/state-space/properties.js';
-import { Random } from '../../engines/state-space/random.js';
+import { always, type Property } from '../../engines/properties/properties.js';
+import { Random } from '../../engines/random/random.js';
 import { TransitionCache } from '../../engines/state-space/transition-cache.js';
 import type { AnyRole } from '../../model/role.js';
 import { formatList } from '../../util/text/format-text.js';

@@ -1,8 +1,8 @@
 import { extractMoves } from '../../engines/explore/minimize.js';
 import { fuzz } from '../../engines/fuzz/fuzz.js';
+import { eventually, type Property, termination } from '../../engines/properties/properties.js';
 import { run } from '../../engines/simulate/run.js';
 import type { ExploreFaults } from '../../engines/state-space/fault-rules.js';
-import { eventually, type Property, termination } from '../../engines/state-space/properties.js';
 import { uniform } from '../../model/network.js';
 import type { AnyRole } from '../../model/role.js';
 import { verify } from '../authoring/verify.js';

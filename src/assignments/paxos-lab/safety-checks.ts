@@ -1,10 +1,10 @@
 import { minimize } from '../../engines/explore/minimize.js';
 import { fuzz } from '../../engines/fuzz/fuzz.js';
+import { always, decisionsIn } from '../../engines/properties/properties.js';
 import { run as simulate } from '../../engines/simulate/run.js';
 import type { ExploreFaults } from '../../engines/state-space/fault-rules.js';
 import { initialLocals } from '../../engines/state-space/initial-local-states.js';
 import type { Move } from '../../engines/state-space/moves.js';
-import { always, decisionsIn } from '../../engines/state-space/properties.js';
 import { replay } from '../../engines/state-space/replay.js';
 import { isPossibleFace, type NodeEvent } from '../../model/event.js';
 import type { AnyRole } from '../../model/role.js';

@@ -1,11 +1,11 @@
 import { throwWithTrace } from '../../engines/fuzz/counterexamples.js';
 import { resolveOptions } from '../../engines/fuzz/options.js';
+import type { Property } from '../../engines/properties/properties.js';
+import type { Random } from '../../engines/random/random.js';
 import { createStateGoal, isUserError } from '../../engines/shrink/goals.js';
 import { Shrinker } from '../../engines/shrink/shrink.js';
 import { type Driver, Execution, type Pending, toMoves } from '../../engines/state-space/execution.js';
 import type { ExploreFaults } from '../../engines/state-space/fault-rules.js';
-import type { Property } from '../../engines/state-space/properties.js';
-import type { Random } from '../../engines/state-space/random.js';
 import { replay } from '../../engines/state-space/replay.js';
 import type { TransitionCache } from '../../engines/state-space/transition-cache.js';
 import type { Toss } from '../../model/event.js';

@@ -2,7 +2,7 @@
 import { fuzz } from '../../engines/fuzz/fuzz.js';
 import type { FuzzOptions } from '../../engines/fuzz/options.js';
 import { linearizable } from '../../engines/linearizability/instrument-system.js';
-import { Random } from '../../engines/state-space/random.js';
+import { Random } from '../../engines/random/random.js';
 import { TransitionCache } from '../../engines/state-space/transition-cache.js';
 import type { AnyRole } from '../../model/role.js';
 import { verify } from '../authoring/verify.js';

@@ -1,9 +1,9 @@
 import { linearizable } from '../../engines/linearizability/instrument-system.js';
+import type { Property } from '../../engines/properties/properties.js';
+import type { Random } from '../../engines/random/random.js';
 import { isUserError } from '../../engines/shrink/goals.js';
 import { addTrace } from '../../engines/state-space/error-trace.js';
 import { type Driver, Execution, type Pending, toMoves } from '../../engines/state-space/execution.js';
-import type { Property } from '../../engines/state-space/properties.js';
-import type { Random } from '../../engines/state-space/random.js';
 import { replay } from '../../engines/state-space/replay.js';
 import type { TransitionCache } from '../../engines/state-space/transition-cache.js';
 import type { Toss } from '../../model/event.js';

@@ -1,6 +1,6 @@
 /* The warm-ups of lab 1: Paxos for one value. The notebook states every model and limit that these checks rely on. */
 
-import { termination } from '../../engines/state-space/properties.js';
+import { termination } from '../../engines/properties/properties.js';
 import type { AnyRole } from '../../model/role.js';
 import { listNodes } from '../../util/algorithms/collections.js';
 import { assignment } from '../authoring/assignment.js';

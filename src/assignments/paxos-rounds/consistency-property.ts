@@ -1,7 +1,7 @@
 import { ImpurePredicateError } from '../../engines/explore/diagnostics/purity-monitor.js';
 import { explore } from '../../engines/explore/explore.js';
+import { always, consistency, type Property } from '../../engines/properties/properties.js';
 import type { Run } from '../../engines/simulate/run.js';
-import { always, consistency, type Property } from '../../engines/state-space/properties.js';
 import { referencePaxos } from '../../experiments/paxos/reference-paxos.js';
 import type { End, System } from '../../model/system.js';
 import type { Value } from '../../model/values/value.js';

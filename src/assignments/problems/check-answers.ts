@@ -1,13 +1,13 @@
 /** Judges the two checked parts of a generated problem: the break and the repair. */
 import { runAsCheck } from '../../engines/faults/check-scope.js';
-import type { Run, RunMessage } from '../../engines/simulate/run.js';
 import {
   always,
   consistency,
   decides,
   decisionsIn,
   eventually,
-} from '../../engines/state-space/properties.js';
+} from '../../engines/properties/properties.js';
+import type { Run, RunMessage } from '../../engines/simulate/run.js';
 import { describeValue } from '../../figures/narration/describe-value.js';
 import { getMessageType } from '../../figures/narration/message-labels.js';
 import { deepEqual, type Value } from '../../model/values/value.js';

@@ -1,9 +1,9 @@
 /** Draws a variant, plants a fault in it, and has the model checker verify both. */
 import { explore } from '../../engines/index.js';
+import { consistency, decisionsIn } from '../../engines/properties/properties.js';
 import { applyFaults, resolveFaults } from '../../engines/state-space/fault-rules.js';
 import { initialLocals } from '../../engines/state-space/initial-local-states.js';
 import type { Move } from '../../engines/state-space/moves.js';
-import { consistency, decisionsIn } from '../../engines/state-space/properties.js';
 import { Replay } from '../../engines/state-space/replay.js';
 import { getMessageType } from '../../figures/narration/message-labels.js';
 import type { System } from '../../model/system.js';

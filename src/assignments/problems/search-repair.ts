@@ -1,8 +1,8 @@
 /** Searches the runs of a repair for a violation of safety. Only a search that covers every run lets it pass. */
 import type { ExploreOptions } from '../../engines/explore/explore.js';
 import { computeClosure } from '../../engines/explore/reduction/local-reachability.js';
+import type { Property } from '../../engines/properties/properties.js';
 import { applyFaults, resolveFaults } from '../../engines/state-space/fault-rules.js';
-import type { Property } from '../../engines/state-space/properties.js';
 import { type AnyHandler, normalizeStep, wrapHandlers } from '../../model/role.js';
 import { ProtocolError } from '../../util/arguments/errors.js';
 import { verify } from '../authoring/verify.js';

@@ -1,5 +1,5 @@
 import { explore } from '../../engines/explore/explore.js';
-import { consistency } from '../../engines/state-space/properties.js';
+import { consistency } from '../../engines/properties/properties.js';
 import { referencePaxos } from '../../experiments/paxos/reference-paxos.js';
 import { assignment } from '../authoring/assignment.js';
 import {

@@ -1,7 +1,7 @@
+import { consistency, sometimes } from '../../engines/properties/properties.js';
 import { run } from '../../engines/simulate/run.js';
 import type { ExploreFaults } from '../../engines/state-space/fault-rules.js';
 import type { Move } from '../../engines/state-space/moves.js';
-import { consistency, sometimes } from '../../engines/state-space/properties.js';
 import { replay } from '../../engines/state-space/replay.js';
 import { formatArrowLabel } from '../../figures/narration/message-labels.js';
 import { machine } from '../../model/machine/machine.js';

@@ -1,6 +1,6 @@
 import { fuzz } from '../../engines/fuzz/fuzz.js';
+import { consistency, termination, unanimity } from '../../engines/properties/properties.js';
 import { type Run, run } from '../../engines/simulate/run.js';
-import { consistency, termination, unanimity } from '../../engines/state-space/properties.js';
 import { machine } from '../../model/machine/machine.js';
 import type { AnyRole } from '../../model/role.js';
 import { system } from '../../model/system.js';

@@ -1,6 +1,6 @@
 import { explore } from '../../engines/explore/explore.js';
+import { always } from '../../engines/properties/properties.js';
 import { type Run, run } from '../../engines/simulate/run.js';
-import { always } from '../../engines/state-space/properties.js';
 import type { Crash } from '../../model/faults.js';
 import { system } from '../../model/system.js';
 import {

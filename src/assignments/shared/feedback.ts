@@ -1,9 +1,9 @@
+import type { Property } from '../../engines/properties/properties.js';
 import { attachLoneStep, getFailedRun, isTrivial } from '../../engines/results/failed-run.js';
 import { nameNodes } from '../../engines/results/list-steps.js';
 import type { Run } from '../../engines/simulate/run.js';
 import type { ExploreFaults } from '../../engines/state-space/fault-rules.js';
 import type { Move } from '../../engines/state-space/moves.js';
-import type { Property } from '../../engines/state-space/properties.js';
 import type { Judgement } from '../../experiments/consensus/judge-candidates.js';
 import type { SpaceTimeOptions } from '../../figures/diagrams/space-time/options.js';
 import type { System } from '../../model/system.js';

@@ -1,4 +1,4 @@
-import { createStream, drawFrom, trialStreams } from '../../engines/state-space/random-streams.js';
+import { createStream, drawFrom, trialStreams } from '../../engines/random/random-streams.js';
 import { invalidArgument } from '../../util/arguments/argument-checks.js';
 
 /** The student whose answer the grader is checking. */

@@ -1,5 +1,5 @@
+import { always, consistency, decisionsIn, termination } from '../../engines/properties/properties.js';
 import { run as simulate } from '../../engines/simulate/run.js';
-import { always, consistency, decisionsIn, termination } from '../../engines/state-space/properties.js';
 import { poseRoundProblem, tolerance } from '../../engines/tolerance/tolerance.js';
 import type { ToleranceRow } from '../../engines/tolerance/tolerance-rows.js';
 import { findRoundProtocol, type RoundState } from '../../model/in-rounds.js';

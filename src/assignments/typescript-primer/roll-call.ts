@@ -1,4 +1,4 @@
-import { always, eventually } from '../../engines/state-space/properties.js';
+import { always, eventually } from '../../engines/properties/properties.js';
 import { machine } from '../../model/machine/machine.js';
 import type { AnyRole } from '../../model/role.js';
 import { type System, system } from '../../model/system.js';

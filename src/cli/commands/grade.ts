@@ -1,8 +1,8 @@
 import { existsSync, mkdirSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import type { Command } from 'commander';
-import type { ClassOptions } from '../../grading/gradebook/grade-class.node.js';
-import type { Grader } from '../../grading/grader-pool.node.js';
+import type { ClassOptions } from '../../grading/class/grade-class.node.js';
+import type { Grader } from '../../grading/runner/grader-pool.node.js';
 import { connectCaller } from '../../parallel/queue/caller.node.js';
 import { checkInteger } from '../../util/arguments/argument-checks.js';
 import { ArgumentError } from '../../util/arguments/errors.js';
@@ -219,7 +219,7 @@ async function gradeCommand(folder: string, flags: GradeFlags): Promise<void> {
       `Two results would be written to '${repeated}'. Choose another file for one of them.`,
     );
   // Loaded on demand: no other command needs the sandbox.
-  const { findCourse, gradeClass } = await import('../../grading/gradebook/grade-class.node.js');
+  const { findCourse, gradeClass } = await import('../../grading/class/grade-class.node.js');
   const { readCourseSettings } = await import('../../grading/settings/course-settings.node.js');
   const course = findCourse(from);
   const overrides = paths.overrides ?? (course && join(course, 'overrides.csv'));

@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 
 import type { Command } from 'commander';
-import type { GradingJob } from '../../grading/grade.js';
+import type { GradingJob } from '../../grading/runner/grade.js';
 import { createBatchThreads, TRUSTED_BATCH_WORKER } from '../../parallel/queue/batch-threads.node.js';
 import { serveQueue } from '../../parallel/queue/worker.node.js';
 import { checkInteger } from '../../util/arguments/argument-checks.js';
@@ -85,8 +85,8 @@ async function workerCommand({ queue, workers, untrusted, trustCode }: Flags): P
     trustCode ? TRUSTED_BATCH_WORKER : untrusted ? SANDBOXED_BATCH : null,
   );
   // Loaded on demand: no other command needs their dependencies.
-  const { GraderPool } = await import('../../grading/grader-pool.node.js');
-  const { containsCode } = await import('../../grading/find-assignments.js');
+  const { GraderPool } = await import('../../grading/runner/grader-pool.node.js');
+  const { containsCode } = await import('../../grading/cells/find-assignments.js');
   const graders = new GraderPool();
   const grade = async (job: GradingJob) => {
     // Checks run outside the sandbox, so those that come with a job are as powerful as any other program.

@@ -1,4 +1,4 @@
-import { readCourseChecks } from '../../grading/course-checks.node.js';
+import { readCourseChecks } from '../../grading/settings/course-checks.node.js';
 import { readCourseSettings } from '../../grading/settings/course-settings.node.js';
 import { resolveNotebookNames } from '../../grading/settings/notebook-names.js';
 import { readCourseHandouts } from '../../grading/submissions/handouts.node.js';

@@ -1,10 +1,10 @@
 /** A release replaces the notebooks in a folder that students get, so nothing private may be there before or after it. */
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { hasOwnFolder } from '../../grading/course-checks.node.js';
+import { NOT_RELEASED } from '../../grading/cells/remove-secrets.js';
 import { OWNER_CELL } from '../../grading/individual/individual-cells.js';
 import type { Files } from '../../grading/release/handout-files.node.js';
-import { NOT_RELEASED } from '../../grading/release/remove-secrets.js';
+import { hasOwnFolder } from '../../grading/settings/course-checks.node.js';
 import { fingerprintCell } from '../../jupyter/cell-fingerprint.js';
 import { getSource, type Notebook } from '../../jupyter/notebook.js';
 import { tryParseNotebook } from '../../jupyter/parse-ipynb.js';

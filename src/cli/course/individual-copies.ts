@@ -1,8 +1,8 @@
 /** Creates the notebooks of a release that differ between students: generated homework, and those with individual cases. */
 import { stderr } from 'node:process';
-import { readCourseChecks } from '../../grading/course-checks.node.js';
-import { drawCases } from '../../grading/find-assignments.js';
-import { nameMoodleFolder } from '../../grading/gradebook/feedback-archives.node.js';
+import { addChecksCell } from '../../grading/cells/checks-cell.js';
+import { drawCases } from '../../grading/cells/find-assignments.js';
+import { nameMoodleFolder } from '../../grading/feedback/feedback-archives.node.js';
 import { createHomeworkNotebook } from '../../grading/individual/homework-notebook.js';
 import { addIndividualCells } from '../../grading/individual/individual-cells.js';
 import {
@@ -12,12 +12,12 @@ import {
 } from '../../grading/individual/issue-problems.node.js';
 import { type IssuedCopy, IssueStore } from '../../grading/individual/issue-store.node.js';
 import { isSamePerson, listRecipients } from '../../grading/individual/recipients.node.js';
-import { addChecksCell } from '../../grading/release/checks-cell.js';
 import type { Release } from '../../grading/release/create-release.node.js';
 import type { Files } from '../../grading/release/handout-files.node.js';
+import { readRoster } from '../../grading/roster/roster.node.js';
+import type { RosterEntry } from '../../grading/roster/roster-entries.js';
+import { readCourseChecks } from '../../grading/settings/course-checks.node.js';
 import type { Homework } from '../../grading/settings/homework-settings.node.js';
-import { readRoster } from '../../grading/submissions/roster.node.js';
-import type { RosterEntry } from '../../grading/submissions/roster-entries.js';
 import type { Notebook } from '../../jupyter/notebook.js';
 import { groupBy } from '../../util/algorithms/collections.js';
 import { ArgumentError } from '../../util/arguments/errors.js';

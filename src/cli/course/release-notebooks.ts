@@ -1,8 +1,6 @@
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { stderr, stdout } from 'node:process';
-import { findCourseFolder } from '../../grading/course-checks.node.js';
-import { GraderPool } from '../../grading/grader-pool.node.js';
 import {
   inspectRelease,
   refuseUnconfirmed,
@@ -16,6 +14,8 @@ import {
 } from '../../grading/release/create-release.node.js';
 import type { Files } from '../../grading/release/handout-files.node.js';
 import { verifyRelease } from '../../grading/release/verify-release.node.js';
+import { GraderPool } from '../../grading/runner/grader-pool.node.js';
+import { findCourseFolder } from '../../grading/settings/course-checks.node.js';
 import { type Homework, readHomework } from '../../grading/settings/homework-settings.node.js';
 import type { Notebook } from '../../jupyter/notebook.js';
 import { stampRelease } from '../../updates/release-stamp.js';

@@ -2,7 +2,6 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { stderr, stdout } from 'node:process';
 import { formatQuantity } from '../../figures/core/format-text.js';
-import { readCourseChecks } from '../../grading/course-checks.node.js';
 import {
   createKey,
   createSheet,
@@ -12,6 +11,7 @@ import {
 import { type IssuedCopy, readIssuedCopies } from '../../grading/individual/issue-store.node.js';
 import { listRecipients, type Recipient } from '../../grading/individual/recipients.node.js';
 import { getNotebookName } from '../../grading/release/create-release.node.js';
+import { readCourseChecks } from '../../grading/settings/course-checks.node.js';
 import { checkIssueName, readHomework } from '../../grading/settings/homework-settings.node.js';
 import { checkChoice, checkInteger } from '../../util/arguments/argument-checks.js';
 import { ArgumentError } from '../../util/arguments/errors.js';

@@ -8,7 +8,7 @@ import {
   totality,
   unanimity,
   validity,
-} from '../../engines/state-space/properties.js';
+} from '../../engines/properties/properties.js';
 import { locateLine } from '../../loader/format-file-location.node.js';
 import { loadProtocol } from '../../loader/load-protocol.node.js';
 import type { System } from '../../model/system.js';

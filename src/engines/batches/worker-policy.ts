@@ -3,11 +3,9 @@
  * no I/O, so the synchronous and the asynchronous driver share it. Each driver only sizes its batches and moves them.
  */
 
-import { areHistogramsEqual } from '../../stats/histogram.js';
 import type { WorkerCount } from '../../util/resources/worker-count.js';
 import { runMuted } from '../../util/side-effects/mute-console.js';
 import { SerializationError } from '../closures/serialization-error.js';
-import type { Counts } from '../simulate/count-outcomes.js';
 import type { TrialRange } from './batch-planner.js';
 
 export interface JobResult<Result> {
@@ -138,20 +136,6 @@ export class WorkerAudit {
     this.check(worker, head.point, formatRange(head), () => isReproduced(head));
   }
 }
-
-/** Whether two simulations of the same trials agree on every number. */
-export const areCountsEqual = (a: Counts, b: Counts): boolean =>
-  a.trials === b.trials &&
-  a.violations === b.violations &&
-  a.unfinished === b.unfinished &&
-  (a.unbundled === undefined || b.unbundled === undefined || a.unbundled === b.unbundled) &&
-  areHistogramsEqual(a.outcomes, b.outcomes) &&
-  areHistogramsEqual({ ...a.traffic }, { ...b.traffic }) &&
-  Object.keys({ ...a.measures, ...b.measures }).every((name) => {
-    const ours = a.measures[name];
-    const theirs = b.measures[name];
-    return ours !== undefined && theirs !== undefined && areHistogramsEqual(ours, theirs);
-  });
 
 export const formatRange = ({ point, from, trials }: TrialRange): string =>
   `trials ${from} to ${from + trials - 1} of point ${point}`;

@@ -13,11 +13,11 @@ import { ArgumentError, QuestionError } from '../../util/arguments/errors.js';
 import { findBuilder } from '../built-ins/changed-copies.js';
 import { chooseDepth, NODE_FAULTS } from '../built-ins/default-size.js';
 import { losesOnlyMarkers, specifications } from '../built-ins/specification.js';
-import type { ComparedProtocol } from '../compare/options.js';
 import { isDownThroughout, listStoppingNodes } from '../faults/faulty-nodes.js';
 import { applyLeaders, checkFaultyFit, chooseDownNodes, listOpenLeaders } from '../faults/suspects.js';
 import { mayTossForFaults } from '../simulate/ignored-faults.js';
 import { type BuiltSystem, type CallOptions, callProtocol } from './call-protocol.js';
+import type { ComparedProtocol } from './grid.js';
 import { EXAMPLE_DRAWS } from './random-builder.js';
 
 type Fault = 'loss' | 'down' | 'crashed';

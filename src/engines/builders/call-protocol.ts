@@ -32,9 +32,9 @@ import {
 } from '../built-ins/changed-copies.js';
 import { countFaultyNodes, countTolerated, NODE_FAULTS } from '../built-ins/default-size.js';
 import { type ExperimentCall, experimentCalls, specifications } from '../built-ins/specification.js';
-import { type ComparedProtocol, FAULTS } from '../compare/options.js';
 import { LEADER_PARAMETERS } from '../faults/suspects.js';
 import { restoreProtocol } from '../state-space/restore-protocol.js';
+import { type ComparedProtocol, FAULTS } from './grid.js';
 import { explainParameterObject } from './parameter-object.js';
 import { buildSeeded } from './random-builder.js';
 

@@ -1,7 +1,7 @@
 /* What the engines know about a built-in protocol: the problem that it solves, and the call that built a system of it. */
 import type { End, Parameters, System } from '../../model/system.js';
 import { markAsCache } from '../../util/algorithms/memoize.js';
-import type { Property } from '../state-space/properties.js';
+import type { Property } from '../properties/properties.js';
 import type { UnprovenPoint } from './unproven-results.js';
 
 /** The problem that a built-in protocol solves, for `compare` and `tolerance`. */

@@ -1,6 +1,7 @@
+import type { Predicate, Property } from '../properties/properties.js';
 import type { FaultRules } from '../state-space/fault-rules.js';
 import type { Behaviour } from '../state-space/local-transitions.js';
-import { evaluateOnLocals, type Predicate, type Property } from '../state-space/properties.js';
+import { evaluateOnLocals } from '../state-space/local-transitions.js';
 import { listByzantineMessages, StateSpace } from '../state-space/successors.js';
 import type { Constraint } from './constraint.js';
 import { numberEventsByWalks } from './packed-states/event-numbering.js';

@@ -1,6 +1,7 @@
 import { checkFunction, checkInteger } from '../../util/arguments/argument-checks.js';
+import type { Predicate, Property } from '../properties/properties.js';
 import type { Behaviour } from '../state-space/local-transitions.js';
-import { evaluateOnLocals, type Predicate, type Property } from '../state-space/properties.js';
+import { evaluateOnLocals } from '../state-space/local-transitions.js';
 import { countCopies, type GlobalState } from '../state-space/successors.js';
 
 /** Restricts which states a search expands. States outside it are still counted and checked. */

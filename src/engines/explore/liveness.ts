@@ -1,9 +1,10 @@
 import { checkHeapCanGrow } from '../../util/resources/address-space.js';
+import type { Predicate, Property } from '../properties/properties.js';
 import { type FairEdge, findFairCycle } from '../state-space/fair-cycles.js';
 import { type FaultRules, needsUnsentMessages } from '../state-space/fault-rules.js';
 import type { Behaviour, PendingEvent } from '../state-space/local-transitions.js';
+import { evaluateOnLocals } from '../state-space/local-transitions.js';
 import { type EncodedMove, KINDS, MOVE, type Move } from '../state-space/moves.js';
-import { evaluateOnLocals, type Predicate, type Property } from '../state-space/properties.js';
 import { RECOVERIES, StateSpace } from '../state-space/successors.js';
 import type { Constraint } from './constraint.js';
 import { SequenceSet } from './sparse-states/sequence-set.js';

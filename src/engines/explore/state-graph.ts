@@ -1,11 +1,11 @@
 import type { Local } from '../../model/step/local-step.js';
 import type { System } from '../../model/system.js';
 import type { Value } from '../../model/values/value.js';
-import { buildEnd } from '../results/end-state.js';
+import { buildEnd } from '../properties/end-state.js';
+import { decisionsIn } from '../properties/properties.js';
 import type { FaultRules } from '../state-space/fault-rules.js';
 import { Behaviour, type PendingEvent } from '../state-space/local-transitions.js';
 import { decodeMove, type Move } from '../state-space/moves.js';
-import { decisionsIn } from '../state-space/properties.js';
 import { SearchTree } from '../state-space/search-tree.js';
 import { StateSpace } from '../state-space/successors.js';
 import { type Constraint, createConstraintCheck } from './constraint.js';

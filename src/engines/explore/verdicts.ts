@@ -1,8 +1,8 @@
 import type { System } from '../../model/system.js';
+import type { Property } from '../properties/properties.js';
 import { violatedProperties } from '../results/result-provenance.js';
 import type { Run } from '../results/run-record.js';
 import { decodeMove, type Move } from '../state-space/moves.js';
-import type { Property } from '../state-space/properties.js';
 import { replay } from '../state-space/replay.js';
 import { type GlobalState, StateSpace } from '../state-space/successors.js';
 import { BreadthFirstSearch } from './breadth-first-search.js';

@@ -1,6 +1,6 @@
 import { drain } from '../../util/algorithms/drain-generator.js';
 import { silenceHandlers } from '../../util/side-effects/mute-console.js';
-import type { Problem } from './options.js';
+import type { Problem } from '../question/problem.js';
 import { type Paced, Pacer } from './pacer.js';
 import { type Notice, type Runner, UntimedRunner } from './runner.js';
 import { TimedRunner } from './timed/timed-runner.js';

@@ -1,11 +1,11 @@
 import type { Toss } from '../../model/event.js';
 import type { Value } from '../../model/values/value.js';
+import type { Problem } from '../question/problem.js';
+import type { Random } from '../random/random.js';
 import { type Driver, Execution, type Pending } from '../state-space/execution.js';
 import { keepsReserve, needsUnsentMessages } from '../state-space/fault-rules.js';
-import type { Random } from '../state-space/random.js';
 import type { EventKind, TransitionCache } from '../state-space/transition-cache.js';
 import type { Agenda, Entry } from './agenda.js';
-import type { Problem } from './options.js';
 import { drawPlan, type Plan } from './swarm.js';
 
 /** When nothing is pending, this many more faults are tried before the run ends. */

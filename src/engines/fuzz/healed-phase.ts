@@ -1,9 +1,9 @@
 import type { Toss } from '../../model/event.js';
+import type { Problem, ProgressBound } from '../question/problem.js';
+import type { Random } from '../random/random.js';
 import type { Driver, Execution, Pending } from '../state-space/execution.js';
-import type { Random } from '../state-space/random.js';
 import type { Agenda } from './agenda.js';
 import { DelayAdder } from './delay-adder.js';
-import type { Problem, ProgressBound } from './options.js';
 
 /**
  * Continues a run without faults. Messages take the system's own delay, timers their real lengths, and tosses have their

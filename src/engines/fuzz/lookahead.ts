@@ -3,8 +3,9 @@ import { drain } from '../../util/algorithms/drain-generator.js';
 import { loadWorkerPool } from '../batches/load-worker-pool.js';
 import { createMismatch, type FallbackPolicy, WorkerAudit } from '../batches/worker-policy.js';
 import type { WorkerPool } from '../batches/worker-pool.node.js';
+import type { Problem } from '../question/problem.js';
 import { type Batch, type CleanBatch, createBatchRunner, createFuzzRunner, runBatch } from './batches.js';
-import { countRunsPerBatch, type Problem } from './options.js';
+import { countRunsPerBatch } from './options.js';
 import type { Paced, Pacer } from './pacer.js';
 import type { Runner } from './runner.js';
 

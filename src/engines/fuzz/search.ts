@@ -1,9 +1,10 @@
+import type { Problem } from '../question/problem.js';
 import { Activity } from '../state-space/handler-activity.js';
 import { initialLocals } from '../state-space/initial-local-states.js';
 import { createFuzzRunner, takeUsage, type Usage } from './batches.js';
 import { throwWithTrace } from './counterexamples.js';
 import type { Lookahead } from './lookahead.js';
-import { countRunsPerBatch, type Problem } from './options.js';
+import { countRunsPerBatch } from './options.js';
 import type { Paced, Pacer } from './pacer.js';
 import type { Notice, UntimedRunner, Witness } from './runner.js';
 import { auditScript } from './timed/timed-counterexample.js';

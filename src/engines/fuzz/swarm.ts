@@ -1,6 +1,6 @@
+import type { Problem } from '../question/problem.js';
+import type { Random } from '../random/random.js';
 import type { Writable } from '../results/run-record.js';
-import type { Random } from '../state-space/random.js';
-import type { Problem } from './options.js';
 
 /**
  * How the next partition is drawn: there is none, the nodes are split at random, the node that took the last step is cut

@@ -8,7 +8,7 @@ import { ArgumentError } from '../../util/arguments/errors.js';
 import { listUserOutcomes } from '../built-ins/specification.js';
 import { tryInNode } from '../closures/try-in-node.js';
 import { getCheckAuthor } from '../faults/check-scope.js';
-import { BUILT_IN_PROPERTIES, type Property } from '../state-space/properties.js';
+import { BUILT_IN_PROPERTIES, type Property } from '../properties/properties.js';
 import { fillInputs } from './input-values.js';
 
 /** The functions that a search evaluates. Outcomes and measures are given by name. */

@@ -11,8 +11,8 @@ import {
 } from '../built-ins/changed-copies.js';
 import { getCheckAuthor } from '../faults/check-scope.js';
 import { findLoyalRole } from '../faults/loyal-roles.js';
+import type { Property } from '../properties/properties.js';
 import type { ProbeLimits } from '../simulate/check-setup.js';
-import type { Property } from '../state-space/properties.js';
 import { BITS } from '../state-space/restore-protocol.js';
 import { listInputValues } from './input-values.js';
 import { readsInputs, varyInputs } from './inputs.js';

@@ -4,7 +4,7 @@ import { isRecord } from '../../util/arguments/argument-checks.js';
 import { QuestionError } from '../../util/arguments/errors.js';
 import { formatList, quoteString } from '../../util/text/format-text.js';
 import { getCheckAuthor } from '../faults/check-scope.js';
-import { BUILT_IN_PROPERTIES, type Property } from '../state-space/properties.js';
+import { BUILT_IN_PROPERTIES, type Property } from '../properties/properties.js';
 
 /** Source text, which a completed call shows as it is. */
 export class Code {

@@ -8,10 +8,10 @@ import { deepEqual, type Value } from '../../model/values/value.js';
 import { formatList } from '../../util/text/format-text.js';
 import type { FaultOption } from '../faults/supported-faults.js';
 import { listSuspects } from '../faults/suspects.js';
-import type { Problem, TimedModel } from '../fuzz/options.js';
 import { findOuterWrite } from '../purity/find-outer-write.js';
 import { findOwnFaults } from '../state-space/search-budget.js';
 import { describeUnjudgedOutcomes } from './criterion-wording.js';
+import type { Problem, TimedModel } from './problem.js';
 import type { Question } from './record.js';
 
 /** The simulator rounds its times, so ones that are closer than this may tie, as 0.3 and 3 * 0.1 do. */

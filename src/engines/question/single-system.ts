@@ -5,16 +5,21 @@ import type { Value } from '../../model/values/value.js';
 import { isRecord } from '../../util/arguments/argument-checks.js';
 import { formatList } from '../../util/text/format-text.js';
 import { findLoyalRole } from '../faults/loyal-roles.js';
-import type { FuzzOptions } from '../fuzz/options.js';
+import type { Property } from '../properties/properties.js';
+import { checkProperties } from '../properties/properties.js';
 import { refuseGenerators } from '../purity/refuse-generators.js';
-import { checkProperties } from '../state-space/properties.js';
+import type { ExploreFaults } from '../state-space/fault-rules.js';
 import { findOwnFaults, type OwnFaults } from '../state-space/search-budget.js';
 import { fillInputs, listInputValues } from './input-values.js';
 import { askForValues, findMissingInputs, hidePlaceholders, type MissingInputs } from './missing-inputs.js';
 import { formatSource, type Gap, refuseGaps } from './refusal.js';
 import { findUndecidedNodes } from './undecided-nodes.js';
 
-type SearchOptions = Pick<FuzzOptions, 'properties' | 'faults' | 'values'>;
+interface SearchOptions {
+  readonly properties?: readonly Property[];
+  readonly faults?: Omit<ExploreFaults, 'byzantine'> & { readonly byzantine?: unknown };
+  readonly values?: readonly unknown[] | 'fixed';
+}
 
 /**
  * Returns the options with which to search.

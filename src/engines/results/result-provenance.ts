@@ -3,8 +3,8 @@ import { markAsCache } from '../../util/algorithms/memoize.js';
 import { losesOnlyMarkers } from '../built-ins/specification.js';
 import type { FaultOption } from '../faults/supported-faults.js';
 import { type Restriction, readRestriction } from '../faults/suspects.js';
-import type { Property } from '../state-space/properties.js';
-import type { Seed } from '../state-space/random-streams.js';
+import type { Property } from '../properties/properties.js';
+import type { Seed } from '../random/random-streams.js';
 
 /** The sample that an estimate or a measure came from. */
 export interface SampleOrigin {

@@ -25,10 +25,12 @@ import {
   ONE_DECIDER,
 } from '../fuzz/diagnostics/caveats.js';
 import type { FuzzVerdict } from '../fuzz/fuzz.js';
-import type { Problem, TimedModel } from '../fuzz/options.js';
 import { type Paced, resumeWithin } from '../fuzz/pacer.js';
+import { buildEnd } from '../properties/end-state.js';
+import { isAgreement, judgesOutcomes, type Property, validity } from '../properties/properties.js';
 import { isTrueOf } from '../question/criterion.js';
 import { takesInput } from '../question/input-values.js';
+import type { Problem, TimedModel } from '../question/problem.js';
 import {
   type Adversary,
   createRoundModel,
@@ -37,10 +39,8 @@ import {
   type RoundProblem,
   TOO_MANY_STATES,
 } from '../question/round-model.js';
-import { buildEnd } from '../results/end-state.js';
 import { isUserError } from '../shrink/goals.js';
 import { silenceNodes } from '../state-space/fault-rules.js';
-import { isAgreement, judgesOutcomes, type Property, validity } from '../state-space/properties.js';
 import { chooseFaults, type RoundAttack } from './choose-faults.js';
 import { CrashedStates } from './crashed-states.js';
 import { WorldJudge } from './judge-worlds.js';

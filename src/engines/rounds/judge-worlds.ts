@@ -5,9 +5,9 @@
 import type { Local } from '../../model/step/local-step.js';
 import type { End, NodeEnd, System } from '../../model/system.js';
 import { deepEqual } from '../../model/values/value.js';
+import { evaluatePredicate, isAgreement, judgesOutcomes, type Property } from '../properties/properties.js';
 import { isExcused } from '../question/criterion.js';
 import { NoProof } from '../question/round-model.js';
-import { evaluatePredicate, isAgreement, judgesOutcomes, type Property } from '../state-space/properties.js';
 import { isCrashed, type State } from './crashed-states.js';
 import { type EndRecord, EndTable, type StateClass } from './end-table.js';
 import { NodeWatcher } from './node-watcher.js';

@@ -6,10 +6,10 @@
 import type { Value } from '../../model/values/value.js';
 import { distinct, listNodes } from '../../util/algorithms/collections.js';
 import type { FuzzVerdict } from '../fuzz/fuzz.js';
+import type { Property } from '../properties/properties.js';
 import { createRoundModel, NoProof, type RoundModel, type RoundProblem } from '../question/round-model.js';
 import type { Stop } from '../simulate/crashing-simulation.js';
 import { RowInterner } from '../state-space/interner.js';
-import type { Property } from '../state-space/properties.js';
 import { createLie, type RoundLie } from './choose-faults.js';
 import { listCrashPoints } from './crashed-states.js';
 import { type Hearing, type NodeState, NodeStates } from './node-states.js';

@@ -1,6 +1,6 @@
 import { ArgumentError, ProtocolError } from '../../util/arguments/errors.js';
+import { evaluatePredicate, type Property } from '../properties/properties.js';
 import type { Execution } from '../state-space/execution.js';
-import { evaluatePredicate, type Property } from '../state-space/properties.js';
 
 /** What a shorter run must still show. */
 export interface Goal {

@@ -1,9 +1,9 @@
 import { isPossibleFace, type Toss } from '../../model/event.js';
 import { deepEqual } from '../../model/values/value.js';
 import { runMuted } from '../../util/side-effects/mute-console.js';
+import { Random } from '../random/random.js';
 import { type Driver, Execution, type Pending, type TracedMove } from '../state-space/execution.js';
 import type { Move } from '../state-space/moves.js';
-import { Random } from '../state-space/random.js';
 import type { TransitionCache } from '../state-space/transition-cache.js';
 import { type Goal, isUserError, type UserError } from './goals.js';
 

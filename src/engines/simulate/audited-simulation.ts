@@ -5,7 +5,7 @@
 import { listSystemMachines, type SystemMachines } from '../../model/fast-paths/plain-machines.js';
 import type { System } from '../../model/system.js';
 import { deepEqual } from '../../model/values/value.js';
-import { createStream, type StreamState } from '../state-space/random-streams.js';
+import { createStream, type StreamState } from '../random/random-streams.js';
 import { AuditHistory, Auditor, copyCounts, summarizeTrial } from './auditor.js';
 import { type Attempt, InPlaceRunner, listConstants, type SimulateTrial } from './in-place-runner.js';
 import { Simulation, type SimulationOptions } from './simulation.js';

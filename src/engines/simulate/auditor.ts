@@ -1,7 +1,7 @@
 /* An audit runs the first events of a trial on the checked path. The same events must then have the same result in place. */
 import type { PlainMachine, SystemMachines } from '../../model/fast-paths/plain-machines.js';
 import { countCopiedValues } from '../../model/step/step-limits.js';
-import type { StreamState } from '../state-space/random-streams.js';
+import type { StreamState } from '../random/random-streams.js';
 import type { Simulation } from './simulation.js';
 
 const FIRST_AUDITS = 2;

@@ -14,7 +14,7 @@ import type { System } from '../../model/system.js';
 import type { Fields } from '../../model/values/copy-data.js';
 import { countSourceUses } from '../../util/side-effects/nondeterminism.js';
 import { tryInNode } from '../closures/try-in-node.js';
-import type { StreamState } from '../state-space/random-streams.js';
+import type { StreamState } from '../random/random-streams.js';
 import { InPlaceSimulation } from './in-place-simulation.js';
 import type { Simulation, SimulationOptions } from './simulation.js';
 

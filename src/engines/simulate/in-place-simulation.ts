@@ -8,7 +8,7 @@ import type { Local } from '../../model/step/local-step.js';
 import type { System } from '../../model/system.js';
 import type { SortingCopier } from '../../model/values/sorting-copier.js';
 import type { Value } from '../../model/values/value.js';
-import type { StreamState } from '../state-space/random-streams.js';
+import type { StreamState } from '../random/random-streams.js';
 import { type Lie, Simulation, type SimulationOptions, type TrialObserver } from './simulation.js';
 import { MESSAGE, OTHER } from './step-cache.js';
 

@@ -2,8 +2,8 @@ import type { Delay } from '../../model/network.js';
 import type { System } from '../../model/system.js';
 import { addTime } from '../../model/time.js';
 import { createPartitionTest } from '../faults/partitions.js';
-import { drawRandomPart, getFixedPart } from '../state-space/random-delays.js';
-import { drawChance, drawFrom, type StreamState } from '../state-space/random-streams.js';
+import { drawRandomPart, getFixedPart } from '../random/random-delays.js';
+import { drawChance, drawFrom, type StreamState } from '../random/random-streams.js';
 
 /** The arrival time of a message that never arrives. */
 export const LOST = -1;

@@ -8,7 +8,7 @@ import { ArgumentError } from '../../util/arguments/errors.js';
 import { experimentCalls, originalRoles, specifications } from '../built-ins/specification.js';
 import type { CapturedValues } from '../closures/captured-values.node.js';
 import { tryInNode } from '../closures/try-in-node.js';
-import type { Property } from '../state-space/properties.js';
+import type { Property } from '../properties/properties.js';
 import { type ProbeLimits, probe } from './check-setup.js';
 
 /**

@@ -1,6 +1,6 @@
 import type { Local } from '../../model/step/local-step.js';
 import type { End, System } from '../../model/system.js';
-import { buildEnd, callPredicate, evaluateOutcomes } from '../results/end-state.js';
+import { buildEnd, callPredicate, evaluateOutcomes } from '../properties/end-state.js';
 import { constantPolynomial, evaluate } from './algebra/polynomial.js';
 import {
   lowestTerms,

@@ -4,8 +4,8 @@ import { localStep } from '../../model/step/local-step.js';
 import type { System } from '../../model/system.js';
 import { addTime, roundTime } from '../../model/time.js';
 import { createPartitionTest } from '../faults/partitions.js';
+import { checkTossSides, refuseRandomTimer } from '../random/unsupported-randomness.js';
 import { type LocalEffect, StepCache } from '../simulate/step-cache.js';
-import { checkTossSides, refuseRandomTimer } from '../state-space/unsupported-randomness.js';
 import { add, complement, constantPolynomial, multiply, ONE, type Polynomial } from './algebra/polynomial.js';
 import { rational } from './algebra/rational-number.js';
 import {

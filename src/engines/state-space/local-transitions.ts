@@ -3,10 +3,12 @@ import { type HandlerCall, type Local, localStep, UNSTARTED } from '../../model/
 import type { System } from '../../model/system.js';
 import { freezeCanonical } from '../../model/values/freeze-canonical.js';
 import { WRAPPER_DEPTH } from '../../model/values/value.js';
+import { buildEnd } from '../properties/end-state.js';
+import { evaluatePredicate, type Predicate } from '../properties/properties.js';
+import { checkTossSides } from '../random/unsupported-randomness.js';
 import type { Activity } from './handler-activity.js';
 import { initialLocals } from './initial-local-states.js';
 import { Interner, serializeLocal } from './interner.js';
-import { checkTossSides } from './unsupported-randomness.js';
 
 /** A message in flight or a running timer. */
 export interface PendingEvent {
@@ -355,4 +357,14 @@ export class Channels {
     }
     return number;
   }
+}
+
+/** Evaluates a predicate on local states that are given by their numbers in `behaviour`. */
+export function evaluateOnLocals(
+  predicate: Predicate,
+  behaviour: Behaviour,
+  locals: readonly number[],
+): boolean {
+  const { system } = behaviour;
+  return evaluatePredicate(predicate, buildEnd(system, behaviour.localStates(locals)), system);
 }

@@ -10,6 +10,7 @@ import type { Build, Grid } from '../builders/grid.js';
 import { checkBuilder } from '../builders/random-builder.js';
 import { listVaryingSizes } from '../built-ins/default-size.js';
 import { findUnproven, printNotice } from '../built-ins/unproven-results.js';
+import type { Seed } from '../random/random-streams.js';
 import { declaredParameters } from '../results/result-provenance.js';
 import { warnOfSweep } from '../simulate/check-setup.js';
 import { resolveSampleOptions } from '../simulate/count-outcomes.js';
@@ -21,7 +22,6 @@ import {
   type SampleOptions,
   simulatePointSteps,
 } from '../simulate/sample.js';
-import type { Seed } from '../state-space/random-streams.js';
 import { buildPoint, checkGrid } from './build-point.js';
 
 export type { Build, Grid };

@@ -5,13 +5,13 @@
  */
 
 import { ArgumentError, ProtocolError } from '../../util/arguments/errors.js';
-import { DEFAULT_PLANS, resolveSettings } from '../compare/options.js';
-import type { Problem } from '../fuzz/options.js';
+import type { Problem } from '../question/problem.js';
 import type { Question } from '../question/record.js';
 import { createRoundModel, NoProof } from '../question/round-model.js';
 import type { ExactResult } from '../rounds/exact-search.js';
 import { endsInViolation, replayAttack, simulateAttack } from '../rounds/replay-attack.js';
 import type { Work } from '../trials/scenario.js';
+import { DEFAULT_PLANS, resolveSettings } from '../trials/settings.js';
 import { CrashSearch, crashAtStart } from '../worst-case/crash-search.js';
 
 /**

@@ -3,9 +3,18 @@
 import type { Parameters } from '../../model/system.js';
 import { formatList } from '../../util/text/format-text.js';
 import { isDownThroughout } from '../faults/faulty-nodes.js';
-import { hasTimers } from '../fuzz/diagnostics/caveats.js';
+import {
+  BUILT_IN_PROPERTIES,
+  consistency,
+  type Property,
+  termination,
+  totality,
+  unanimity,
+  validity,
+} from '../properties/properties.js';
 import { findSender, hasOwnOutcome, SKIP_FAULTY_NODES } from '../question/criterion.js';
 import { askForValues, findMissingInputs } from '../question/missing-inputs.js';
+import { hasTimers } from '../question/question.js';
 import type { Asked, Question } from '../question/record.js';
 import { Code, formatSource, type Gap } from '../question/refusal.js';
 import { isInRounds } from '../question/round-model.js';
@@ -16,15 +25,6 @@ import {
   listUnsuitableOutcomes,
 } from '../question/tolerance-criterion.js';
 import { findUndecidedNodes } from '../question/undecided-nodes.js';
-import {
-  BUILT_IN_PROPERTIES,
-  consistency,
-  type Property,
-  termination,
-  totality,
-  unanimity,
-  validity,
-} from '../state-space/properties.js';
 import { findOwnFaults } from '../state-space/search-budget.js';
 import { explainObstacle } from '../trials/set-up.js';
 

@@ -7,24 +7,24 @@ import { warnInCell } from '../../util/cells/warn-in-cell.js';
 import { findExperiment } from '../built-ins/specification.js';
 import { type Coverage, listHandlerNames } from '../explore/diagnostics/coverage.js';
 import { type Restriction, readRestriction } from '../faults/suspects.js';
-import { type Caveat, hasTimers } from '../fuzz/diagnostics/caveats.js';
+import type { Caveat } from '../fuzz/diagnostics/caveats.js';
 import { formatCause, UNKNOWN_CAUSE } from '../fuzz/diagnostics/explain-violation.js';
 import type { Fuzzing, FuzzVerdict } from '../fuzz/fuzz.js';
-import type { FuzzOptions, Problem, Timing } from '../fuzz/options.js';
+import type { FuzzOptions } from '../fuzz/options.js';
+import { decisionsIn } from '../properties/properties.js';
 import { nameProperty } from '../question/criterion.js';
 import { listInputValues } from '../question/input-values.js';
 import { describeBorrowedInputs } from '../question/inputs.js';
 import { qualifyClaim } from '../question/other-inputs.js';
+import type { Problem, Timing } from '../question/problem.js';
+import { hasTimers } from '../question/question.js';
 import type { Question } from '../question/record.js';
 import { listProvisos } from '../question/round-model.js';
 import { listOutcomeNames } from '../question/tolerance-criterion.js';
+import type { Seed } from '../random/random-streams.js';
 import type { Run } from '../results/run-record.js';
 import type { ExactResult } from '../rounds/exact-search.js';
-import { decisionsIn } from '../state-space/properties.js';
-import type { Seed } from '../state-space/random-streams.js';
 import { restoreProtocol } from '../state-space/restore-protocol.js';
-
-export const DEFAULT_STEPS_PER_SIZE = 250_000;
 
 /** One size of a Byzantine protocol. */
 export interface ProtocolSize {

@@ -27,24 +27,20 @@ import { printWarning, warnInCell } from '../../util/cells/warn-in-cell.js';
 import { formatCount } from '../../util/text/format-text.js';
 import { SpareCores } from '../batches/spare-cores.js';
 import type { Build, Grid } from '../builders/grid.js';
+import { FAULTS } from '../builders/grid.js';
 import { explainParameterObject } from '../builders/parameter-object.js';
 import { buildOnce, checkBuilder } from '../builders/random-builder.js';
 import { recordChange } from '../built-ins/changed-copies.js';
 import { experimentCalls, specifications } from '../built-ins/specification.js';
-import { FAULTS, resolveGrid } from '../compare/options.js';
 import { adviseOnList, applyLeaders, checkFaultyFit, listOpenLeaders } from '../faults/suspects.js';
 import { fuzzAnySystem } from '../fuzz/fuzz.js';
-import { type FuzzOptions, resolveOptions } from '../fuzz/options.js';
+import { type FuzzOptions, resolveOptions, toToleranceOptions } from '../fuzz/options.js';
 import type { Paced } from '../fuzz/pacer.js';
 import type { FuzzProgress } from '../fuzz/search.js';
+import { consistency, type Property, termination, unanimity } from '../properties/properties.js';
 import { refuseCapturedInputs } from '../question/captured-inputs.js';
 import { hasOwnOutcome } from '../question/criterion.js';
-import {
-  checkValues,
-  checkViolableProperties,
-  resolveQuestion,
-  toToleranceOptions,
-} from '../question/question.js';
+import { checkValues, checkViolableProperties, resolveQuestion } from '../question/question.js';
 import type { Asked, Question } from '../question/record.js';
 import { refuseGaps } from '../question/refusal.js';
 import {
@@ -60,9 +56,10 @@ import { probe } from '../simulate/check-setup.js';
 import { describeLongRuns } from '../simulate/check-size.js';
 import { watchOuterVariables } from '../simulate/watch-outer-variables.js';
 import { admitSystem } from '../state-space/admit-system.js';
-import { consistency, type Property, termination, unanimity } from '../state-space/properties.js';
 import { restoreProtocol } from '../state-space/restore-protocol.js';
 import { gridPoints } from '../sweep/sweep.js';
+import { resolveGrid } from '../trials/resolve-grid.js';
+import { DEFAULT_STEPS_PER_SIZE } from '../trials/settings.js';
 import { sampleCrashes } from './sample-crashes.js';
 import { createSizeRunner, type SizeResult, type SizeSearch } from './size-tasks.js';
 import { listGaps, type PosedSize } from './tolerance-gaps.js';
@@ -70,7 +67,6 @@ import {
   type AttackedSize,
   createExactRow,
   createRandomRow,
-  DEFAULT_STEPS_PER_SIZE,
   type ProtocolSize,
   type ToleranceRow,
 } from './tolerance-rows.js';

@@ -4,20 +4,20 @@ import type { AnyRole } from '../../model/role.js';
 import { roundTime } from '../../model/time.js';
 import { listStoppingNodes } from '../faults/faulty-nodes.js';
 import { throwWithTrace } from '../fuzz/counterexamples.js';
-import { type Problem, resolveOptions } from '../fuzz/options.js';
+import { resolveOptions, toFuzzOptions } from '../fuzz/options.js';
 import { Pacer } from '../fuzz/pacer.js';
 import type { Chance } from '../fuzz/timed/network-adversary.js';
 import type { PlanKey } from '../fuzz/timed/plan.js';
 import { getMessage, type TimedRun } from '../fuzz/timed/timed-run.js';
 import { TimedRunner } from '../fuzz/timed/timed-runner.js';
 import { excuseCrashedSender } from '../question/criterion.js';
-import { toFuzzOptions } from '../question/question.js';
+import type { Problem } from '../question/problem.js';
+import { Random } from '../random/random.js';
 import { MAX_EVENTS } from '../simulate/run-limits.js';
-import { Random } from '../state-space/random.js';
-import { DEFAULT_STEPS_PER_SIZE } from '../tolerance/tolerance-rows.js';
 import { type Ending, RunJudge } from './run-judge.js';
 import type { PreparedScenario, Scenario, Trial, TrialContext } from './scenario.js';
 import type { Setup } from './set-up.js';
+import { DEFAULT_STEPS_PER_SIZE } from './settings.js';
 
 /** Returns the problem that `tolerance` would search. The system's crashed nodes are down in every run. */
 export function createProblem(setup: Setup, traitors: number): Problem {

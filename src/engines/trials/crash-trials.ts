@@ -1,10 +1,10 @@
 /* Runs nodes that follow the protocol until they crash. */
 import { localStep } from '../../model/step/local-step.js';
 import type { Cast } from '../fuzz/timed/arena.js';
+import { createStream, trialStreams } from '../random/random-streams.js';
 import { CrashingSimulation, type Stop, simulateStops } from '../simulate/crashing-simulation.js';
 import { traceFailedTrial } from '../simulate/run.js';
 import { resolveRunLimits } from '../simulate/run-limits.js';
-import { createStream, trialStreams } from '../state-space/random-streams.js';
 import type { GetCache } from './known-steps.js';
 import type { Crashes, PreparedScenario, Trial, TrialContext } from './scenario.js';
 import { simulateTrial, warnOfKeyOrder } from './simulated-trials.js';

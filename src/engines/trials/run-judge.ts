@@ -14,9 +14,9 @@ import { measureDeclaredLength } from '../../model/in-rounds.js';
 import type { End, NodeEnd, System } from '../../model/system.js';
 import { ArgumentError } from '../../util/arguments/errors.js';
 import { markStoppedNodes } from '../faults/faulty-nodes.js';
+import { evaluatePredicate, judgesOutcomes } from '../properties/properties.js';
 import { judgeEnd, type Verdict } from '../question/criterion.js';
 import type { Criterion } from '../question/record.js';
-import { evaluatePredicate, judgesOutcomes } from '../state-space/properties.js';
 import { RunProgress } from './run-progress.js';
 import type { Setup } from './set-up.js';
 

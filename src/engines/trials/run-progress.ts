@@ -1,8 +1,8 @@
 /* Finds the moments at which a run first succeeds, and at which all its nodes have decided. */
 
 import type { End, System } from '../../model/system.js';
+import { evaluatePredicate, type Property, termination } from '../properties/properties.js';
 import type { Criterion } from '../question/record.js';
-import { evaluatePredicate, type Property, termination } from '../state-space/properties.js';
 
 /** A run after all its events at one time. */
 interface Moment {

@@ -5,13 +5,14 @@ import type { End, Parameters, System } from '../../model/system.js';
 import { ArgumentError } from '../../util/arguments/errors.js';
 import { formatList } from '../../util/text/format-text.js';
 import { buildSystem, type FaultySystem } from '../builders/build-system.js';
+import type { ComparedProtocol } from '../builders/grid.js';
 import { specifications } from '../built-ins/specification.js';
-import type { ComparedProtocol, Settings, Strategy } from '../compare/options.js';
 import { isDownThroughout } from '../faults/faulty-nodes.js';
 import type { FaultOption } from '../faults/supported-faults.js';
 import { resolveQuestion } from '../question/question.js';
 import type { CallTraits, Question } from '../question/record.js';
 import type { ProbeLimits } from '../simulate/check-setup.js';
+import type { Settings, Strategy } from './settings.js';
 
 /** Everything that determines the trials at one point, apart from the traitors. */
 export interface Setup extends Question, Partial<Pick<FaultySystem, 'added' | 'gridNodes'>> {

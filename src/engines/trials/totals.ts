@@ -4,8 +4,8 @@ import { addToHistogram, evaluateMeasure } from '../../stats/histogram.js';
 import { ArgumentError } from '../../util/arguments/errors.js';
 import { specifications } from '../built-ins/specification.js';
 import type { Cast } from '../fuzz/timed/arena.js';
+import { callOutcome, callPredicate } from '../properties/end-state.js';
 import { VERDICTS } from '../question/criterion.js';
-import { callOutcome, callPredicate } from '../results/end-state.js';
 import type { Judgement } from './run-judge.js';
 
 /** One of the outcomes and measures of a system that become further columns of its rows. */

@@ -14,7 +14,7 @@ import { listLiveNodes } from '../faults/faulty-nodes.js';
 import { listSuspects, placeFaulty } from '../faults/suspects.js';
 import type { Cast } from '../fuzz/timed/arena.js';
 import { fillInputs, listInputValues, takesInput } from '../question/input-values.js';
-import { Random } from '../state-space/random.js';
+import { Random } from '../random/random.js';
 import type { Scenario, Work } from '../trials/scenario.js';
 import type { Setup } from '../trials/set-up.js';
 import type { TrialRunner } from '../trials/trials.js';

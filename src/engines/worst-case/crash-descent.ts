@@ -4,11 +4,11 @@
  */
 
 import { deepEqual } from '../../model/values/value.js';
-import { DEFAULT_PLANS } from '../compare/options.js';
 import { mayFailTogether } from '../faults/suspects.js';
 import { takesInput } from '../question/input-values.js';
 import type { CrashPoint, Stop } from '../simulate/crashing-simulation.js';
 import type { Crashes, Work } from '../trials/scenario.js';
+import { DEFAULT_PLANS } from '../trials/settings.js';
 import type { TrialRunner } from '../trials/trials.js';
 import { compete, FINAL, FIRST_COMPETITION_TRIAL } from './competition.js';
 import { countHarmless } from './harm.js';

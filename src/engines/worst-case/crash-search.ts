@@ -15,17 +15,17 @@
  */
 
 import { deepEqual, type Value } from '../../model/values/value.js';
-import { DEFAULT_PLANS } from '../compare/options.js';
 import { listLiveNodes } from '../faults/faulty-nodes.js';
 import { mayFailTogether } from '../faults/suspects.js';
 import { MIN_SYNCHRONOUS_RUNS } from '../fuzz/diagnostics/caveats.js';
+import { judgesOutcomes } from '../properties/properties.js';
 import { fillInputs, takesInput } from '../question/input-values.js';
+import { Random } from '../random/random.js';
 import type { CrashPoint, Stop } from '../simulate/crashing-simulation.js';
-import { judgesOutcomes } from '../state-space/properties.js';
-import { Random } from '../state-space/random.js';
 import { type Extremes, evaluateOwnResults } from '../trials/extremes.js';
 import type { Crashes, Work } from '../trials/scenario.js';
 import type { Setup } from '../trials/set-up.js';
+import { DEFAULT_PLANS } from '../trials/settings.js';
 import { listOwnResults, type OwnResult } from '../trials/totals.js';
 import { TrialRunner } from '../trials/trials.js';
 import type { UnsafeEntry } from '../trials/unsafe-scenarios.js';

@@ -1,9 +1,9 @@
 /* A line is the unit of the search: the points of one protocol that differ only in their loss. */
 import type { SpareCores } from '../batches/spare-cores.js';
-import type { Strategy } from '../compare/options.js';
 import type { KnownSteps } from '../trials/known-steps.js';
 import type { Warn, Work } from '../trials/scenario.js';
 import type { Recipe, Setup } from '../trials/set-up.js';
+import type { Strategy } from '../trials/settings.js';
 import { type RateResult, type RateTask, runRateTask } from './rate-tasks.js';
 
 export interface Line {

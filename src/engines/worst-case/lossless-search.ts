@@ -2,20 +2,20 @@
 
 import { ArgumentError } from '../../util/arguments/errors.js';
 import { type Finding, findInputCaveat, getMinimumRuns } from '../fuzz/diagnostics/caveats.js';
-import type { Problem } from '../fuzz/options.js';
 import { type Paced, Pacer } from '../fuzz/pacer.js';
 import { FuzzSearch } from '../fuzz/search.js';
 import { getTieTopic } from '../fuzz/timed/timed-runner.js';
+import { consistency, type Property } from '../properties/properties.js';
 import { listInputValues } from '../question/input-values.js';
 import { listPossibleInputs } from '../question/inputs.js';
+import type { Problem } from '../question/problem.js';
 import { isInRounds, type RoundProblem } from '../question/round-model.js';
 import type { RoundAttack } from '../rounds/choose-faults.js';
 import { type ExactResult, searchRounds, toWork } from '../rounds/exact-search.js';
-import { consistency, type Property } from '../state-space/properties.js';
-import { DEFAULT_STEPS_PER_SIZE } from '../tolerance/tolerance-rows.js';
 import { createProblem } from '../trials/attack-trials.js';
 import { type Attack, omitEmptyScript, type Scenario, type Work } from '../trials/scenario.js';
 import type { Setup } from '../trials/set-up.js';
+import { DEFAULT_STEPS_PER_SIZE } from '../trials/settings.js';
 import { capTraitors } from './casts.js';
 
 export interface LosslessResult {

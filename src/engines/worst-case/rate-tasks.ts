@@ -2,11 +2,12 @@
 import { drain } from '../../util/algorithms/drain-generator.js';
 import { silenceHandlers } from '../../util/side-effects/mute-console.js';
 import type { TaskRunner } from '../batches/spare-cores.js';
-import type { ComparedProtocol, Settings } from '../compare/options.js';
+import type { ComparedProtocol } from '../builders/grid.js';
 import { listLiveNodes } from '../faults/faulty-nodes.js';
 import type { KnownSteps } from '../trials/known-steps.js';
 import type { Scenario, Warn, Work } from '../trials/scenario.js';
 import { buildSetup, type Recipe, type Setup } from '../trials/set-up.js';
+import type { Settings } from '../trials/settings.js';
 import type { Totals } from '../trials/totals.js';
 import { TrialRunner } from '../trials/trials.js';
 import type { UnsafeEntry } from '../trials/unsafe-scenarios.js';

@@ -1,4 +1,4 @@
-import { decisionsIn } from '../../engines/state-space/properties.js';
+import { decisionsIn } from '../../engines/properties/properties.js';
 import type { Delay } from '../../model/network.js';
 import type { End } from '../../model/system.js';
 import {

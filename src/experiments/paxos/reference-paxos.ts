@@ -1,5 +1,5 @@
 import { findOriginal } from '../../engines/built-ins/changed-copies.js';
-import { decisionsIn } from '../../engines/state-space/properties.js';
+import { decisionsIn } from '../../engines/properties/properties.js';
 import type { End, System } from '../../model/system.js';
 import {
   type Mutant,

@@ -1,4 +1,4 @@
-import { always, type Property } from '../../engines/state-space/properties.js';
+import { always, type Property } from '../../engines/properties/properties.js';
 import {
   type AnyRole,
   checkRole,

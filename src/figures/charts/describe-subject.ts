@@ -1,6 +1,7 @@
 /* Names one system of a figure, with the settings that a reader needs. Its provenance has the others. */
+
+import { FAULTS } from '../../engines/builders/grid.js';
 import { SCRIPTING_PARAMETERS } from '../../engines/built-ins/changed-copies.js';
-import { FAULTS } from '../../engines/compare/options.js';
 import { countListedNodes } from '../../engines/results/result-provenance.js';
 import { lookUp, WORDING } from '../../experiments/wording.js';
 import { formatQuantity } from '../core/format-text.js';

@@ -2,7 +2,6 @@ import { distinct } from '../../util/algorithms/collections.js';
 import { checkOptionNames, formatValue, suggestFraction } from '../../util/arguments/argument-checks.js';
 import { ArgumentError } from '../../util/arguments/errors.js';
 import { formatList } from '../../util/text/format-text.js';
-import type { FigureParts, PlotlyPart } from '../core/figure-types.js';
 import {
   formatLineLabel,
   formatNumeral,
@@ -13,21 +12,15 @@ import {
   toPercent,
 } from '../core/format-text.js';
 import { findCrossing, findHeightAt, type Point } from '../core/geometry.js';
-import { ANSWER_HEIGHT } from '../core/theme.js';
+import { ANSWER_PREFIX } from '../core/guess-marks.js';
 import { type ChartPoint, getPath, type Series } from './line-chart/series.js';
 import { type Line, QUANTITY, SWEEP } from './table/table.js';
-
-/** The label of the guess marker. */
-export const GUESS_LABEL = 'your guess';
 
 /**
  * The trend from a line's first to its last value ('more', 'fewer' or 'less', 'same'), or the last value
  * itself. A proportion is a number from 0 to 1.
  */
 export type Guess = string | number;
-
-/** Starts all feedback on a guess, so that `withoutGuess` can find and remove it. */
-const ANSWER_PREFIX = 'You guessed';
 
 /** Whether the reader has filled in a guess at a point of a curve. An empty one is null, or has a null field. */
 export function isGuessComplete(
@@ -175,29 +168,5 @@ export function evaluatePointGuess(
       typeof there === 'number'
         ? ` It passes ${formatShare(share)} at ${isShare(x) ? `${x} ${formatShare(there)}` : formatSetting(x, there)}.`
         : '',
-  };
-}
-
-/** Removes a reader's guess from a figure: its marker and label, the feedback, and the space above the plot. */
-export function withoutGuess(figure: FigureParts): FigureParts {
-  const { data, layout } = figure;
-  const annotations = (layout.annotations ?? []) as readonly PlotlyPart[];
-  const texts = annotations.map(({ text }) => String(text ?? ''));
-  if (!texts.some((text) => text.startsWith(ANSWER_PREFIX))) return figure;
-  const margin = layout.margin as { readonly t: number };
-  return {
-    ...figure,
-    data: data.filter(({ meta }) => meta !== 'guess'),
-    layout: {
-      ...layout,
-      height: (layout.height as number) - ANSWER_HEIGHT,
-      margin: { ...margin, t: margin.t - ANSWER_HEIGHT },
-      annotations: annotations.filter((_, i) => {
-        const isLeader = texts[i] === '' && texts[i - 1] === GUESS_LABEL;
-        return texts[i] !== GUESS_LABEL && !texts[i]?.startsWith(ANSWER_PREFIX) && !isLeader;
-      }),
-    },
-    // The feedback always ends the caption.
-    caption: figure.caption.replace(new RegExp(` ${ANSWER_PREFIX}.*$`, 's'), ''),
   };
 }

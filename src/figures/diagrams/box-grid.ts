@@ -10,11 +10,11 @@ import {
   isRecord,
 } from '../../util/arguments/argument-checks.js';
 import { ArgumentError } from '../../util/arguments/errors.js';
-import type { Figure } from '../core/figure.js';
 import { formatQuantity } from '../core/format-text.js';
 import { FIGURE_OPTIONS, type FigureOptions, parseOptions } from '../core/options.js';
 import type { Plot } from '../core/redraw.js';
 import { FAINT, HAIRLINE, INK, PAPER, seriesStyle, TRAITOR } from '../core/theme.js';
+import type { Figure } from '../figure/figure.js';
 import { createDiagram } from './create-diagram.js';
 import { createGridCanvas, EDGE, GREY_TEXT, LINE_HEIGHT, measure, PADDING } from './grid-canvas.js';
 

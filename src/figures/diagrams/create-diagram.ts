@@ -1,7 +1,5 @@
 import { formatValue } from '../../util/arguments/argument-checks.js';
 import { ArgumentError } from '../../util/arguments/errors.js';
-import { createFigure, type Description } from '../core/create-figure.js';
-import type { Figure } from '../core/figure.js';
 import type { PlotlyPart } from '../core/figure-types.js';
 import type { Point } from '../core/geometry.js';
 import { readList, readPart } from '../core/layout-overrides.js';
@@ -10,6 +8,8 @@ import { refuseLayout, type Style } from '../core/options.js';
 import type { Plot } from '../core/redraw.js';
 import { annotateAbove } from '../core/text-layout.js';
 import { deepMerge, FONT_SIZE, INK } from '../core/theme.js';
+import { createFigure, type Description } from '../figure/create-figure.js';
+import type { Figure } from '../figure/figure.js';
 
 interface Diagram extends Description, Plot {
   /** Whether its key or caption refers to colours. */

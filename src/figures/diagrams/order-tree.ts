@@ -11,7 +11,6 @@ import { groupBy } from '../../util/algorithms/collections.js';
 import { checkInteger } from '../../util/arguments/argument-checks.js';
 import { ArgumentError } from '../../util/arguments/errors.js';
 import { checkRun, chooseNames, resolveNodeNames } from '../core/check-arguments.js';
-import type { Figure } from '../core/figure.js';
 import type { PlotlyPart } from '../core/figure-types.js';
 import {
   capitalize,
@@ -36,6 +35,7 @@ import {
   WIDTH,
 } from '../core/theme.js';
 import { createPathTrace, createTrace } from '../core/traces.js';
+import type { Figure } from '../figure/figure.js';
 import { describeValue } from '../narration/describe-value.js';
 import { formatOrder } from '../narration/message-labels.js';
 import { createDiagram, drawSlider, drawText, SLIDER_HEIGHT } from './create-diagram.js';

@@ -1,8 +1,8 @@
 import type { Claim, Fault, Judgement } from '../../experiments/consensus/judge-candidates.js';
 import { checkArray, checkOptionNames, checkString } from '../../util/arguments/argument-checks.js';
 import { ArgumentError } from '../../util/arguments/errors.js';
-import type { Figure } from '../core/figure.js';
 import { FIGURE_OPTIONS, type FigureOptions } from '../core/options.js';
+import type { Figure } from '../figure/figure.js';
 import { type SpaceTimeOptions, spaceTime } from './space-time/space-time.js';
 
 export interface JudgedRunOptions extends FigureOptions, Pick<SpaceTimeOptions, 'xTitle' | 'label' | 'name'> {

@@ -10,13 +10,13 @@ import { formatValue } from '../../util/arguments/argument-checks.js';
 import { ArgumentError } from '../../util/arguments/errors.js';
 import { warnInCell } from '../../util/cells/warn-in-cell.js';
 import { formatList, quoteLabel } from '../../util/text/format-text.js';
-import type { Figure } from '../core/figure.js';
 import type { PlotlyPart } from '../core/figure-types.js';
 import { escapeLines, escapeMarkup, formatQuantity, formatSpan } from '../core/format-text.js';
 import { FIGURE_OPTIONS, type FigureOptions, parseOptions } from '../core/options.js';
 import { textWidth } from '../core/text-layout.js';
 import { applyTheme, FONT_SIZE, INK, PAPER, pixelCanvas, WIDTH } from '../core/theme.js';
 import { createTrace } from '../core/traces.js';
+import type { Figure } from '../figure/figure.js';
 import { createDiagram, drawText } from './create-diagram.js';
 
 export interface VerdictMatrixOptions extends FigureOptions {

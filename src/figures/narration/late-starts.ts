@@ -2,7 +2,7 @@
 import { runSystems } from '../../engines/results/result-provenance.js';
 import type { Run, RunEvent } from '../../engines/simulate/run.js';
 import { groupBy } from '../../util/algorithms/collections.js';
-import { isExplored } from '../diagrams/time-axis.js';
+import { isExplored } from '../core/time-axis.js';
 
 /** Replaces each such crash and recovery with a start. Events keep their `index`. */
 export function mergeLateStarts(run: Run): Run {

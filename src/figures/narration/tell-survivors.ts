@@ -1,5 +1,5 @@
 /* Tells a violation of uniform agreement from one that the survivors can see. */
-import { decisionsIn, survivorAgreement } from '../../engines/state-space/properties.js';
+import { decisionsIn, survivorAgreement } from '../../engines/properties/properties.js';
 import type { NodeEnd } from '../../model/system.js';
 
 /**

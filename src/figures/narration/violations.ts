@@ -3,14 +3,14 @@
 import { endPredicates } from '../../engines/built-ins/specification.js';
 import { replayRecords } from '../../engines/compare/rows/replay-trial.js';
 import { markStoppedNodes } from '../../engines/faults/faulty-nodes.js';
+import type { Property } from '../../engines/properties/properties.js';
 import { listViolated } from '../../engines/question/criterion.js';
 import { runSystems, violatedProperties } from '../../engines/results/result-provenance.js';
 import type { Run, RunEvent } from '../../engines/simulate/run.js';
-import type { Property } from '../../engines/state-space/properties.js';
 import type { End, NodeEnd } from '../../model/system.js';
 import type { Value } from '../../model/values/value.js';
 import { runMuted } from '../../util/side-effects/mute-console.js';
-import { isExplored } from '../diagrams/time-axis.js';
+import { isExplored } from '../core/time-axis.js';
 
 export interface Violation {
   /** The name of the property. */

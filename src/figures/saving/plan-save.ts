@@ -1,8 +1,8 @@
 /** Decides how a figure is laid out and scaled for a file, for Node and the site alike. */
 import { ArgumentError } from '../../util/arguments/errors.js';
-import { withoutGuess } from '../charts/student-guess.js';
 import { isCompleted } from '../core/complete-parts.js';
 import type { FigureParts, PlotlyPart, Size } from '../core/figure-types.js';
+import { withoutGuess } from '../core/guess-marks.js';
 import { prepareOutput } from '../core/prepare-output.js';
 import { relayoutFigure } from '../core/redraw.js';
 import { FONT_SIZE, HEIGHT, WIDTH } from '../core/theme.js';

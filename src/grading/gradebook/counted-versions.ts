@@ -1,7 +1,7 @@
 /** Which version of an answer counted, for the pages of the class and of a student. */
 import { groupBy } from '../../util/algorithms/collections.js';
-import { differInLateness } from '../marking/review.js';
 import { awaitsMark, type FileReport, type GradebookRow } from './gradebook.js';
+import { differInLateness } from './review.js';
 
 /**
  * Lists the files whose answer has earned a grade. There are several if the teacher had no version to choose, and so gave

@@ -1,12 +1,12 @@
 import { formatAssignment, hasMoved } from '../../assignments/editions/editions.js';
 import { distinct, groupBy } from '../../util/algorithms/collections.js';
-import type { Grade } from '../grade.js';
-import { differInLateness, type Review } from '../marking/review.js';
+import type { Student } from '../roster/identify-students.node.js';
+import type { Grade } from '../runner/grade.js';
 import { formatOverrideRow, formatRowKey, type Override, type RowTarget } from '../settings/override-rows.js';
 import type { Submission } from '../submissions/find-submissions.node.js';
 import type { Handout } from '../submissions/handouts.node.js';
-import type { Student } from '../submissions/identify-students.node.js';
 import type { MoodleAssignment } from '../submissions/moodle-assignments.node.js';
+import { differInLateness, type Review } from './review.js';
 
 /** One student's grade for one assignment. */
 export interface CourseGrade extends Omit<Grade, 'verdict' | 'trials'> {

@@ -4,8 +4,8 @@ import { omitNextCall } from '../../jupyter/next-call.js';
 import { joinLines, toRecord } from '../../jupyter/parse-ipynb.js';
 import { describeVerdict, renderMessage } from '../../notebook/display-feedback.js';
 import type { Fields } from '../../util/arguments/argument-checks.js';
-import type { AnswerVersion, ShownCell } from '../marking/review.js';
 import type { CourseGrade, Gradebook } from './gradebook.js';
+import type { AnswerVersion, ShownCell } from './review.js';
 
 export interface PageOptions {
   /** The style sheet of typeset answers. */

@@ -1,7 +1,7 @@
 /* Students may have different possible points for a notebook: from the record of a removed file, or from another edition. */
 import { groupBy } from '../../util/algorithms/collections.js';
-import type { Warn } from '../settings/read-text.node.js';
 import type { Handout } from '../submissions/handouts.node.js';
+import type { Warn } from '../text/read-text.node.js';
 import { type CourseGrade, findPossible, listPossible, sumPossible } from './gradebook.js';
 
 /**

@@ -3,7 +3,7 @@ import { type ExamDesign, narrowFamily } from '../../assignments/problems/exam-d
 import { generateProblem } from '../../assignments/problems/generate.js';
 import type { SolvedProblem } from '../../assignments/problems/problem.js';
 import { ArgumentError } from '../../util/arguments/errors.js';
-import { type CourseChecks, findCourseFamily } from '../find-assignments.js';
+import { type CourseChecks, findCourseFamily } from '../cells/find-assignments.js';
 
 export interface GeneratorJob {
   readonly course: CourseChecks;

@@ -10,9 +10,9 @@ import {
   REPAIR_TASK,
 } from '../../assignments/problems/problem-text.js';
 import type { Cell, Notebook } from '../../jupyter/notebook.js';
-import { type CourseChecks, listAssignments } from '../find-assignments.js';
-import { applyPoints } from '../release/apply-points.js';
-import { addChecksCell } from '../release/checks-cell.js';
+import { applyPoints } from '../cells/apply-points.js';
+import { addChecksCell } from '../cells/checks-cell.js';
+import { type CourseChecks, listAssignments } from '../cells/find-assignments.js';
 import { addIndividualCells } from './individual-cells.js';
 import type { IssuedCopy } from './issue-store.node.js';
 

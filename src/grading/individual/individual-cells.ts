@@ -1,7 +1,7 @@
 /** The cells in which one recipient's copy of a teacher's notebook differs from the others. */
 import type { Task } from '../../assignments/shared/feedback.js';
 import { type Cell, getSource, type Notebook } from '../../jupyter/notebook.js';
-import { findCheckCalls } from '../find-assignments.js';
+import { findCheckCalls } from '../cells/find-assignments.js';
 import type { IssuedCopy } from './issue-store.node.js';
 
 /** Character references keep a name as text in Markdown. MathJax would still pair dollar signs within one element. */

@@ -12,8 +12,8 @@ import { ArgumentError } from '../../util/arguments/errors.js';
 import { writeFileAtomically } from '../../util/files/atomic-write.node.js';
 import { ignoreInGit } from '../../util/files/ignore-in-git.node.js';
 import { formatList } from '../../util/text/format-text.js';
-import { readText, type Warn } from '../settings/read-text.node.js';
-import { isSimilarName } from '../submissions/student-names.js';
+import { readText, type Warn } from '../text/read-text.node.js';
+import { isSimilarName } from '../text/student-names.js';
 import { isSamePerson, type Recipient } from './recipients.node.js';
 
 const FORMAT = 1;

@@ -3,10 +3,10 @@ import { join } from 'node:path';
 import { groupBy } from '../../util/algorithms/collections.js';
 import { ArgumentError } from '../../util/arguments/errors.js';
 import { formatList } from '../../util/text/format-text.js';
+import { readRoster } from '../roster/roster.node.js';
+import type { RosterEntry } from '../roster/roster-entries.js';
 import { readCourseSettings } from '../settings/course-settings.node.js';
-import { readRoster } from '../submissions/roster.node.js';
-import type { RosterEntry } from '../submissions/roster-entries.js';
-import { isSimilarName } from '../submissions/student-names.js';
+import { isSimilarName } from '../text/student-names.js';
 
 export interface Person {
   readonly name: string;

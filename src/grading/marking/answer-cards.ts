@@ -17,9 +17,7 @@ import {
   listUnknownLateness,
 } from '../gradebook/gradebook.js';
 import { renderCells, renderQuestion, renderVersion } from '../gradebook/html-page.js';
-import { formatRowKey, type Override, type RowTarget } from '../settings/override-rows.js';
-import type { Stake } from './mark-worth.js';
-import type { FieldValues, MarkingItem } from './page-data.js';
+import type { Stake } from '../gradebook/mark-worth.js';
 import {
   type AnswerVersion,
   createAnswerId,
@@ -32,7 +30,9 @@ import {
   type Mark,
   type Review,
   WRITTEN,
-} from './review.js';
+} from '../gradebook/review.js';
+import { formatRowKey, type Override, type RowTarget } from '../settings/override-rows.js';
+import type { FieldValues, MarkingItem } from './page-data.js';
 
 /** The characters of all answers together. A browser cannot open a much larger page, nor can Node build it. */
 const MAX_TOTAL_LENGTH = 200_000_000;

@@ -1,12 +1,7 @@
 import { formatAssignment } from '../../assignments/editions/editions.js';
 import { awaitsMark, formatAnswerKey, type GradebookRow, isWrongCode } from '../gradebook/gradebook.js';
-import type { Deadlines } from '../settings/deadlines.js';
-import { formatAnswerId, type Override } from '../settings/override-rows.js';
-import type { Warn } from '../settings/read-text.node.js';
-import { isUnplacedFingerprint } from './fingerprint.node.js';
-import type { MarkRecord } from './mark-record.node.js';
-import { computeWorth, type Standing, type VersionLateness, type Worth } from './mark-worth.js';
-import { hasChangedFigureOrDependency, hasNewFigure, omitPictures } from './marked-figures.js';
+import { computeWorth, type Standing, type VersionLateness, type Worth } from '../gradebook/mark-worth.js';
+import { hasChangedFigureOrDependency, hasNewFigure, omitPictures } from '../gradebook/marked-figures.js';
 import {
   type AnswerVersion,
   addLateness,
@@ -21,7 +16,12 @@ import {
   NO_CHOICE,
   type Review,
   selectChosen,
-} from './review.js';
+} from '../gradebook/review.js';
+import type { MarkRecord } from '../record/mark-record.node.js';
+import type { Deadlines } from '../settings/deadlines.js';
+import { formatAnswerId, type Override } from '../settings/override-rows.js';
+import { isUnplacedFingerprint } from '../text/fingerprint.node.js';
+import type { Warn } from '../text/read-text.node.js';
 
 export interface MarkingContext {
   readonly record: MarkRecord;

@@ -11,8 +11,8 @@ import { formatList } from '../../util/text/format-text.js';
 import { parseEditedJson } from '../settings/course-json.node.js';
 import { editOverrides } from '../settings/edit-overrides.js';
 import { addByteOrderMark } from '../settings/override-rows.js';
-import { readText, type Warn } from '../settings/read-text.node.js';
-import { fingerprint } from './fingerprint.node.js';
+import { fingerprint } from '../text/fingerprint.node.js';
+import { readText, type Warn } from '../text/read-text.node.js';
 import {
   type DownloadedMark,
   getRevision,

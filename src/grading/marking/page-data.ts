@@ -1,7 +1,8 @@
 /** What the class page's script knows. The page holds it as JSON. */
+
+import type { Stake } from '../gradebook/mark-worth.js';
+import type { Figures } from '../gradebook/marked-figures.js';
 import type { RowTarget } from '../settings/override-rows.js';
-import type { Stake } from './mark-worth.js';
-import type { Figures } from './marked-figures.js';
 
 /** The text of a form's fields. */
 export interface FieldValues {

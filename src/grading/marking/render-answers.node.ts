@@ -5,7 +5,7 @@ import { loadOptional } from '../../util/package/optional-dependency.node.js';
 import { drawMissingPicture } from '../../widgets/missing-pictures.js';
 import { type Gradebook, type GradebookRow, isWrongCode } from '../gradebook/gradebook.js';
 import { renderList } from '../gradebook/html-page.js';
-import type { AnswerVersion, ShownCell } from './review.js';
+import type { AnswerVersion, ShownCell } from '../gradebook/review.js';
 
 /** `quorumlab-export/report/excerpt`. The library builds without that package. */
 interface Renderer {

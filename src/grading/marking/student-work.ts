@@ -6,19 +6,17 @@ import {
 } from '../../assignments/authoring/notebook-text.js';
 import { isUneditedNote } from '../../jupyter/cell-fingerprint.js';
 import { isPlayed } from '../../jupyter/notebook.js';
-import { type FileCell, joinLines, toRecord } from '../../jupyter/parse-ipynb.js';
+import { type FileCell, joinLines, PLOTLY, toRecord } from '../../jupyter/parse-ipynb.js';
 import type { Fields } from '../../util/arguments/argument-checks.js';
 import { readState } from '../../widgets/standalone-html.js';
-import type { FoundWrittenAnswer } from '../written-answers.js';
-import type { ShownCell } from './review.js';
+import type { FoundWrittenAnswer } from '../cells/written-answers.js';
+import type { ShownCell } from '../gradebook/review.js';
 
 /** Limits for one cell, so that one notebook cannot make the class's page unusable. */
 const MAX_TEXT = 20_000;
 const MAX_OUTPUT_SIZE = 8_000_000;
 const MAX_OUTPUTS = 10;
 const MAX_CELLS = 100;
-
-export const PLOTLY = 'application/vnd.plotly.v1+json';
 
 const readRemoval = ({ metadata }: FileCell) => toRecord(toRecord(metadata).quorumlab_removed);
 

@@ -1,11 +1,11 @@
-import { stripExtension } from '../submissions/file-names.js';
+import { stripExtension } from '../downloads/file-names.js';
+import type { Review } from '../gradebook/review.js';
+import type { Student } from '../roster/identify-students.node.js';
 import type { Submission } from '../submissions/find-submissions.node.js';
 import type { Handout } from '../submissions/handouts.node.js';
 import { hasAssignment } from '../submissions/identify-notebook.js';
-import type { Student } from '../submissions/identify-students.node.js';
-import { includesWords } from '../submissions/student-names.js';
-import { fingerprint } from './fingerprint.node.js';
-import type { Review } from './review.js';
+import { fingerprint } from '../text/fingerprint.node.js';
+import { includesWords } from '../text/student-names.js';
 
 /** The formats in which students hand in a notebook by mistake. */
 const DOCUMENT = /\.(pdf|docx?|odt|rtf|pages|html?|md|tex)$/i;

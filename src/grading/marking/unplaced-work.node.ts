@@ -8,13 +8,13 @@ import { ANSWER_HEADING } from '../../assignments/authoring/notebook-text.js';
 import { readGuess } from '../../jupyter/guess-line.js';
 import type { FileCell } from '../../jupyter/parse-ipynb.js';
 import { formatList } from '../../util/text/format-text.js';
-import type { CellGrade } from '../grade.js';
+import type { FoundWrittenAnswer } from '../cells/written-answers.js';
 import { awaitsMark, type GradebookRow, type Lateness } from '../gradebook/gradebook.js';
+import { type AnswerVersion, addLateness } from '../gradebook/review.js';
+import type { CellGrade } from '../runner/grade.js';
 import type { Submission } from '../submissions/find-submissions.node.js';
-import type { FoundWrittenAnswer } from '../written-answers.js';
-import { fingerprintUnplaced, normalizeSource } from './fingerprint.node.js';
+import { fingerprintUnplaced, normalizeSource } from '../text/fingerprint.node.js';
 import type { HandedOut } from './handed-out.node.js';
-import { type AnswerVersion, addLateness } from './review.js';
 import {
   isQuestion,
   isRemoved,

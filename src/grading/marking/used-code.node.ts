@@ -4,7 +4,7 @@ import type { FileCell } from '../../jupyter/parse-ipynb.js';
 import { assumeEffects, type Statement } from '../../syntax/statement-effects.js';
 import { compileCell } from '../runner/compile-cell.node.js';
 import { DependencyGraph } from '../runner/dependency-graph.js';
-import { type CodeFingerprints, fingerprint, normalizeSource } from './fingerprint.node.js';
+import { type CodeFingerprints, fingerprint, normalizeSource } from '../text/fingerprint.node.js';
 
 /** The analysis runs in the process that holds the results, so its memory and time are limited. */
 const MAX_CHARACTERS = 500_000;

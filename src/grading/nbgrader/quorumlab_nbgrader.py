@@ -27,7 +27,7 @@ from nbgrader.utils import find_all_files
 def configure(c, node, folder):
     """Sets what nbgrader needs for a course in this folder; `node` is the program that runs the grader."""
     node = os.environ.get("QUORUMLAB_NODE") or shutil.which(node) or "node"
-    grader.command = [node, str(Path(__file__).parent.parent / "nbgrader-server.node.js"), str(folder)]
+    grader.command = [node, str(Path(__file__).parent / "nbgrader-server.node.js"), str(folder)]
     c.CourseDirectory.root = str(folder)
     c.CourseDirectory.ignore.append("backups")
     made = GenerateAssignment(coursedir=None).preprocessors

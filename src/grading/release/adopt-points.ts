@@ -1,5 +1,5 @@
 import { type FileCell, toRecord } from '../../jupyter/parse-ipynb.js';
-import { type CourseChecks, findAssignments, readNumbers, setsPoints } from '../find-assignments.js';
+import { type CourseChecks, findAssignments, readNumbers, setsPoints } from '../cells/find-assignments.js';
 
 /** Adopts points that the teacher changed in nbgrader's cell metadata, so that both routes agree. `course.json` wins. */
 export function adoptHandoutPoints(

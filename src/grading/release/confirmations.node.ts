@@ -7,15 +7,15 @@ import { isRecord } from '../../util/arguments/argument-checks.js';
 import { ArgumentError } from '../../util/arguments/errors.js';
 import { writeFileAtomically } from '../../util/files/atomic-write.node.js';
 import { quoteForShell } from '../../util/text/shell-quote.node.js';
-import { findCourseFolder } from '../course-checks.node.js';
+import { NOT_RELEASED } from '../cells/remove-secrets.js';
+import { findCourseFolder } from '../settings/course-checks.node.js';
 import { parseEditedJson } from '../settings/course-json.node.js';
-import { readText } from '../settings/read-text.node.js';
+import { readText } from '../text/read-text.node.js';
 import { getNotebookName, type Release, type ReleaseOptions } from './create-release.node.js';
 import type { Doubt } from './doubt.js';
 import { findEdits } from './find-edits.node.js';
 import { findRepeatedSolutions } from './find-exposed-solutions.node.js';
 import { type Files, readHandoutFiles } from './handout-files.node.js';
-import { NOT_RELEASED } from './remove-secrets.js';
 
 export interface Unconfirmed extends Doubt {
   /** The teacher's notebook. */

@@ -4,11 +4,11 @@ import { isInWorkbook } from '../../assignments/editions/editions.js';
 import { type Cell, getSource, type Notebook } from '../../jupyter/notebook.js';
 import { splitStatements } from '../../syntax/typescript-statements.js';
 import { groupBy } from '../../util/algorithms/collections.js';
-import { type CourseChecks, isWarmUp, listAssignments, readNumbers } from '../find-assignments.js';
-import { BY_HAND_NOTICE, pickBestGrade } from '../grade.js';
-import type { Grader } from '../grader-pool.node.js';
-import { toTextCells } from './apply-points.js';
-import { findAnsweredGuesses } from './reset-guesses.js';
+import { toTextCells } from '../cells/apply-points.js';
+import { type CourseChecks, isWarmUp, listAssignments, readNumbers } from '../cells/find-assignments.js';
+import { findAnsweredGuesses } from '../cells/reset-guesses.js';
+import { BY_HAND_NOTICE, pickBestGrade } from '../runner/grade.js';
+import type { Grader } from '../runner/grader-pool.node.js';
 
 interface FoundAnswer {
   /** The index of its cell. */

@@ -10,12 +10,12 @@ import {
 import { NAME_PLACEHOLDER } from '../../assignments/shared/per-student-cases.js';
 import { type Cell, getSource, type Notebook } from '../../jupyter/notebook.js';
 import { splitStatements } from '../../syntax/typescript-statements.js';
-import { formatSheetTitle } from '../assignment-sheet.js';
-import { fingerprintCell, isWorkbookText, readWorkbookCells } from '../handout-cells.node.js';
-import { formatPoints } from './apply-points.js';
+import { formatPoints } from '../cells/apply-points.js';
+import { formatSheetTitle } from '../cells/assignment-sheet.js';
+import { fingerprintCell, isWorkbookText, readWorkbookCells } from '../cells/handout-cells.node.js';
+import { PROMPT } from '../cells/remove-secrets.js';
 import type { Release } from './create-release.node.js';
 import type { Doubt } from './doubt.js';
-import { PROMPT } from './remove-secrets.js';
 
 /** Lists the cells of a handout that no edition of the workbook has. */
 export function findEdits(name: string, { handout, source }: Release): Doubt[] {

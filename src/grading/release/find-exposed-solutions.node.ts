@@ -4,10 +4,10 @@ import { runProgram } from '../../assignments/catalog.js';
 import * as library from '../../index.js';
 import { getSource } from '../../jupyter/notebook.js';
 import { type Fields, isRecord } from '../../util/arguments/argument-checks.js';
-import { findCheck } from '../find-assignments.js';
+import { findCheck } from '../cells/find-assignments.js';
+import { listSolutions } from '../cells/remove-secrets.js';
 import { listOwnChecks, type Release } from './create-release.node.js';
 import type { Doubt } from './doubt.js';
-import { listSolutions } from './remove-secrets.js';
 
 export const USE_HIDDEN =
   'Students can read whatever `checks`, `mistakes` and `hints` refer to, so move what uses your solution under `hidden`.';

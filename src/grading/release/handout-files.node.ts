@@ -6,12 +6,12 @@ import { getSource, type Notebook } from '../../jupyter/notebook.js';
 import { distinct } from '../../util/algorithms/collections.js';
 import { ArgumentError } from '../../util/arguments/errors.js';
 import { listFiles } from '../../util/files/release-files.node.js';
-import { hasOwnFolder } from '../course-checks.node.js';
+import { listImageLinks } from '../cells/markdown-prose.js';
+import { NOT_RELEASED } from '../cells/remove-secrets.js';
+import { hasOwnFolder } from '../settings/course-checks.node.js';
 import { getNotebookName, type Release } from './create-release.node.js';
 import type { Doubt } from './doubt.js';
 import { isUnedited } from './find-edits.node.js';
-import { listImageLinks } from './markdown-prose.js';
-import { NOT_RELEASED } from './remove-secrets.js';
 
 /** The contents of files, by their paths from the notebook's folder, with `/` as separator. */
 export type Files = ReadonlyMap<string, Uint8Array>;

@@ -5,17 +5,17 @@ import { getSource, type Notebook } from '../../jupyter/notebook.js';
 import { parseNotebookCells } from '../../jupyter/parse-ipynb.js';
 import { ArgumentError } from '../../util/arguments/errors.js';
 import { isSameFile } from '../../util/files/same-file.node.js';
-import { type CourseChecks, listAssignments } from '../find-assignments.js';
-import { BY_HAND_NOTICE } from '../grade.js';
-import { gradeNotebook, pickBestGrades } from '../grade-notebook.node.js';
-import type { Grader } from '../grader-pool.node.js';
-import { listNotebookAssignments } from '../submissions/notebook-files.node.js';
-import { findChecked, findWritten } from './apply-points.js';
+import { findChecked, findWritten } from '../cells/apply-points.js';
+import { type CourseChecks, listAssignments } from '../cells/find-assignments.js';
+import { listNotebookAssignments } from '../cells/notebook-files.node.js';
+import { listBlocks, listCodeBlocks, NOT_RELEASED } from '../cells/remove-secrets.js';
+import { gradeNotebook, pickBestGrades } from '../grader/grade-notebook.node.js';
+import { BY_HAND_NOTICE } from '../runner/grade.js';
+import type { Grader } from '../runner/grader-pool.node.js';
 import { refuseQuestions } from './check-questions.js';
 import type { Release } from './create-release.node.js';
 import { findAnswers, nameCell } from './find-answers.node.js';
 import { findExposedSolution, USE_HIDDEN } from './find-exposed-solutions.node.js';
-import { listBlocks, listCodeBlocks, NOT_RELEASED } from './remove-secrets.js';
 
 /** @throws ArgumentError if a release would give an answer away, or would not be graded as its notebook says */
 export async function verifyRelease(file: string, release: Release, grader: Grader): Promise<void> {

@@ -5,7 +5,7 @@ import { transform } from 'sucrase';
 import { type CellImport, HOOKS, type SandboxCell } from '../../sandbox/cell-format.js';
 import { findDeclaredVariables, mapParents, type SyntaxNode } from '../../syntax/free-variables.js';
 import { analyzeStatements, assumeEffects, type Statement } from '../../syntax/statement-effects.js';
-import { MAGICS } from '../grade.js';
+import { MAGICS } from './grade.js';
 
 export interface CompiledCell extends SandboxCell {
   readonly statements: readonly Statement[];

@@ -3,7 +3,7 @@ import { displaySymbol } from '../../jupyter/display.js';
 import { type DisplayableFeedback, toDisplayable } from '../../notebook/display-feedback.js';
 import { LIMITS, type Limit } from '../../sandbox/limits.js';
 import type { Sandbox } from '../../sandbox/quickjs-sandbox.node.js';
-import { flagAnswer, type Grade, type GradingOptions } from '../grade.js';
+import { flagAnswer, type Grade, type GradingOptions } from './grade.js';
 
 export interface Judgement {
   readonly grade: Grade;

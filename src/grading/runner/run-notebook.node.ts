@@ -1,9 +1,9 @@
 /** Grades a notebook by running its cells in order in a sandbox. docs/grading-reference.md describes the rules. */
 import { MAX_STEPS } from '../../sandbox/limits.js';
-import { findAssignments, isWarmUp } from '../find-assignments.js';
-import { type CellGrade, type GradingJob, pickBestGrade, toSuggestion } from '../grade.js';
+import { findAssignments, isWarmUp } from '../cells/find-assignments.js';
 import { compileCell } from './compile-cell.node.js';
 import { DependencyGraph } from './dependency-graph.js';
+import { type CellGrade, type GradingJob, pickBestGrade, toSuggestion } from './grade.js';
 import { type Plan, Session, type SessionGrade } from './session.node.js';
 
 export interface RunOptions {

@@ -10,7 +10,10 @@ import {
   findAssignments,
   findCheck,
   isWarmUp,
-} from '../find-assignments.js';
+} from '../cells/find-assignments.js';
+import { type CompiledCell, compileCellWithout } from './compile-cell.node.js';
+import type { DependencyGraph } from './dependency-graph.js';
+import { type Doubt, Doubts, describeDoubt, type Examination } from './doubts.js';
 import {
   flagAnswer,
   type Grade,
@@ -18,10 +21,7 @@ import {
   type JobCell,
   SYNTAX_ERROR,
   toSuggestion,
-} from '../grade.js';
-import { type CompiledCell, compileCellWithout } from './compile-cell.node.js';
-import type { DependencyGraph } from './dependency-graph.js';
-import { type Doubt, Doubts, describeDoubt, type Examination } from './doubts.js';
+} from './grade.js';
 import { type Judgement, judgeAnswer } from './judge-answer.node.js';
 
 /** What the sessions of one notebook share. */

@@ -3,7 +3,7 @@ import type { Numbered } from '../../assignments/editions/editions.js';
 import { distinct } from '../../util/algorithms/collections.js';
 import { ArgumentError } from '../../util/arguments/errors.js';
 import { formatList } from '../../util/text/format-text.js';
-import { type CourseChecks, findId } from '../find-assignments.js';
+import { type CourseChecks, findId } from '../cells/find-assignments.js';
 
 type Warn = (message: string) => void;
 

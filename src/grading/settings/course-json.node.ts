@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { type ParseError, parse, printParseErrorCode, visit } from 'jsonc-parser';
 import { type Fields, formatValue, isRecord } from '../../util/arguments/argument-checks.js';
-import { readText, throwProblems, type Warn } from './read-text.node.js';
+import { readText, throwProblems, type Warn } from '../text/read-text.node.js';
 
 /** JSON has no comments, so people use keys such as `_note` and `//`. */
 export const isComment = (key: string): boolean => /^(?:[_$#/]|comments?$)/i.test(key);

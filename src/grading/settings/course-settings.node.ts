@@ -2,10 +2,10 @@ import { join, resolve } from 'node:path';
 import { type Fields, formatValue, isRecord } from '../../util/arguments/argument-checks.js';
 import { expandPath } from '../../util/files/user-path.js';
 import { formatList } from '../../util/text/format-text.js';
+import { collectProblem, throwProblems, type Warn } from '../text/read-text.node.js';
 import { isComment, readCourseJson } from './course-json.node.js';
 import type { Deadlines } from './deadlines.js';
 import { isTimeZone, parseDeadline } from './parse-time.node.js';
-import { collectProblem, throwProblems, type Warn } from './read-text.node.js';
 
 /** The contents of a course's `course.json`, apart from `points` and `problems`, which belong to the course's checks. */
 export interface CourseSettings {

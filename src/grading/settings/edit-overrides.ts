@@ -4,7 +4,8 @@ import { dsvFormat } from 'd3-dsv';
 import { distinct, groupBy } from '../../util/algorithms/collections.js';
 import { ArgumentError } from '../../util/arguments/errors.js';
 import { SEPARATOR_HINT } from '../../util/text/split-csv.js';
-import { normalizeName } from '../submissions/student-names.js';
+import { parseTable } from '../text/parse-table.js';
+import { normalizeName } from '../text/student-names.js';
 import {
   ALL_COLUMNS,
   type Column,
@@ -21,7 +22,6 @@ import {
   readTarget,
   unescapeFormula,
 } from './override-rows.js';
-import { parseTable } from './parse-table.js';
 
 export type Cells = Partial<Record<Column, string>>;
 

@@ -1,7 +1,7 @@
 /* A notebook is named in the same ways wherever the teacher types it. */
 import { ArgumentError } from '../../util/arguments/errors.js';
 import { formatList } from '../../util/text/format-text.js';
-import { normalizeName } from '../submissions/student-names.js';
+import { normalizeName } from '../text/student-names.js';
 import type { Deadlines } from './deadlines.js';
 
 /** Finds a notebook by its name, or by its number, as in `04` or `lab-1`. Returns undefined unless exactly one fits. */

@@ -1,7 +1,7 @@
 import { csvFormatRows } from 'd3-dsv';
 import { ArgumentError } from '../../util/arguments/errors.js';
 import { splitCsv } from '../../util/text/split-csv.js';
-import { normalizeName } from '../submissions/student-names.js';
+import { normalizeName } from '../text/student-names.js';
 
 export const OVERRIDE_COLUMNS = [
   'student',

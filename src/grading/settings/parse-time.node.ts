@@ -1,8 +1,8 @@
 import { DateTime, FixedOffsetZone, IANAZone, type Zone } from 'luxon';
 import { formatValue } from '../../util/arguments/argument-checks.js';
 import { ArgumentError } from '../../util/arguments/errors.js';
+import type { Warn } from '../text/read-text.node.js';
 import { WrittenTime } from './calendar.node.js';
-import type { Warn } from './read-text.node.js';
 
 export interface TimeContext {
   /** The course's IANA zone, for times without a zone. */

@@ -1,4 +1,4 @@
-import { splitWords } from '../submissions/student-names.js';
+import { splitWords } from '../text/student-names.js';
 import { parseTime } from './parse-time.node.js';
 
 /** Languages that write Gregorian dates with the name of the month. */

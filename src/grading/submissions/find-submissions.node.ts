@@ -6,16 +6,16 @@ import { parseNotebook, toRecord } from '../../jupyter/parse-ipynb.js';
 import { getReleasedCells, readStamp } from '../../jupyter/stamp-format.js';
 import { ArgumentError } from '../../util/arguments/errors.js';
 import { decodeLeniently } from '../../util/text/decode-text.js';
-import { type CourseChecks, listAssignments, readNumbers } from '../find-assignments.js';
-import { LOADS_CHECKS } from '../grade-notebook.node.js';
-import { compareWithHandouts } from '../handout-cells.node.js';
-import { isNotebookName, isZipName, stripExtension } from './file-names.js';
-import { findOrigins, type PlacedFile } from './find-origins.js';
+import { type CourseChecks, listAssignments, readNumbers } from '../cells/find-assignments.js';
+import { compareWithHandouts } from '../cells/handout-cells.node.js';
+import { listNotebookAssignments } from '../cells/notebook-files.node.js';
+import { isNotebookName, isZipName, stripExtension } from '../downloads/file-names.js';
+import { findOrigins, type PlacedFile } from '../downloads/find-origins.js';
+import { describeFailure, listFiles, NOT_A_NOTEBOOK } from '../downloads/list-files.node.js';
+import { LOADS_CHECKS } from '../grader/grade-notebook.node.js';
+import { findByName, type Roster } from '../roster/roster.node.js';
 import type { Handout } from './handouts.node.js';
 import type { NotebookClues } from './identify-notebook.js';
-import { describeFailure, listFiles, NOT_A_NOTEBOOK } from './list-files.node.js';
-import { listNotebookAssignments } from './notebook-files.node.js';
-import { findByName, type Roster } from './roster.node.js';
 
 /** A file among the submissions, after a first look at its contents. */
 export interface SubmittedFile extends PlacedFile, NotebookClues {

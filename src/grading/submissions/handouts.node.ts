@@ -1,12 +1,12 @@
 import { join } from 'node:path';
 import type { Numbering } from '../../assignments/editions/released-editions.js';
 import { type FileCell, toFileCells } from '../../jupyter/parse-ipynb.js';
-import type { Assignment, CourseChecks } from '../find-assignments.js';
-import { WORKBOOK } from '../handout-cells.node.js';
+import type { Assignment, CourseChecks } from '../cells/find-assignments.js';
+import { WORKBOOK } from '../cells/handout-cells.node.js';
+import { listNotebookAssignments, readNotebookFiles } from '../cells/notebook-files.node.js';
 import { createHomeworkNotebook } from '../individual/homework-notebook.js';
 import type { IssuedCopy } from '../individual/issue-store.node.js';
 import { readRelease } from '../release/create-release.node.js';
-import { listNotebookAssignments, readNotebookFiles } from './notebook-files.node.js';
 
 /** A notebook as it was handed out. */
 export interface Handout {

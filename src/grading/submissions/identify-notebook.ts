@@ -1,9 +1,9 @@
 import type { NotebookEdition } from '../../assignments/editions/read-assignments.js';
 import { groupBy } from '../../util/algorithms/collections.js';
-import type { Assignment } from '../find-assignments.js';
-import { stripExtension } from './file-names.js';
+import type { Assignment } from '../cells/find-assignments.js';
+import { stripExtension } from '../downloads/file-names.js';
+import { splitWords } from '../text/student-names.js';
 import type { Handout } from './handouts.node.js';
-import { splitWords } from './student-names.js';
 
 /** What a file says about which notebook it is. */
 export interface NotebookClues {

@@ -1,11 +1,11 @@
 /* Connects Moodle's grading worksheets with the submissions. A worksheet does not name its assignment. */
 import { groupBy } from '../../util/algorithms/collections.js';
-import type { Warn } from '../settings/read-text.node.js';
+import type { Worksheet, WorksheetRow } from '../downloads/moodle-worksheet.node.js';
+import { spellMoodleGroup } from '../downloads/platform-names.js';
+import type { Student, Upload } from '../roster/identify-students.node.js';
+import type { Warn } from '../text/read-text.node.js';
+import { compactName } from '../text/student-names.js';
 import type { Submission } from './find-submissions.node.js';
-import type { Student, Upload } from './identify-students.node.js';
-import type { Worksheet, WorksheetRow } from './moodle-worksheet.node.js';
-import { spellMoodleGroup } from './platform-names.js';
-import { compactName } from './student-names.js';
 
 /** A worksheet, with the students and notebooks that it is about. */
 export interface MoodleAssignment {

@@ -9,8 +9,13 @@ import {
 import type { Numbering } from '../../assignments/editions/released-editions.js';
 import { fingerprintFileCell } from '../../jupyter/cell-fingerprint.js';
 import { formatList } from '../../util/text/format-text.js';
-import { type Assignment, type CourseChecks, listAssignments, readNumbers } from '../find-assignments.js';
-import type { Warn } from '../settings/read-text.node.js';
+import {
+  type Assignment,
+  type CourseChecks,
+  listAssignments,
+  readNumbers,
+} from '../cells/find-assignments.js';
+import type { Warn } from '../text/read-text.node.js';
 import type { Submission } from './find-submissions.node.js';
 import type { Handout } from './handouts.node.js';
 import { hasAssignment } from './identify-notebook.js';

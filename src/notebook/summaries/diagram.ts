@@ -1,9 +1,9 @@
 /* The diagram that a cell draws, unasked, below the summary of a run. */
 import type { Run } from '../../engines/results/run-record.js';
-import type { Figure } from '../../figures/core/figure.js';
 import { isTabular, roundTable } from '../../figures/diagrams/round-table/round-table.js';
 import { MAX_DRAWN } from '../../figures/diagrams/space-time/scene.js';
 import { spaceTime } from '../../figures/diagrams/space-time/space-time.js';
+import type { Figure } from '../../figures/figure/figure.js';
 import { type Displayable, displaySymbol, type MimeBundle } from '../../jupyter/display.js';
 import { getKernel } from '../../jupyter/kernel-bridge.js';
 import { formatThrown } from '../../util/arguments/user-values.js';

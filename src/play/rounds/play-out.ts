@@ -1,11 +1,11 @@
 /* Computes the whole run of a position. It needs only the steps of single nodes, so a page can do it from stored ones. */
 
-import { isExcused } from '../../engines/question/criterion.js';
 import {
   BUILT_IN_PROPERTIES,
   evaluatePredicate,
   type Property,
-} from '../../engines/state-space/properties.js';
+} from '../../engines/properties/properties.js';
+import { isExcused } from '../../engines/question/criterion.js';
 import {
   buildGrid,
   listDistinctValues,

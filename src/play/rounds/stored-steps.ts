@@ -1,6 +1,7 @@
 /* What a page without a kernel knows of a game in rounds. Notebooks store this format, so it must stay readable. */
+
+import { BUILT_IN_PROPERTIES, type Property } from '../../engines/properties/properties.js';
 import { broadcastAgreement } from '../../engines/question/criterion.js';
-import { BUILT_IN_PROPERTIES, type Property } from '../../engines/state-space/properties.js';
 import type { RoundHistory, RoundStart } from '../../figures/diagrams/round-table/round-history.js';
 import type { System } from '../../model/system.js';
 import type { Value } from '../../model/values/value.js';

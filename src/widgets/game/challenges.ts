@@ -1,4 +1,4 @@
-import { always, consistency } from '../../engines/state-space/properties.js';
+import { always, consistency } from '../../engines/properties/properties.js';
 import { referencePaxos, referencePaxosFaults } from '../../experiments/paxos/reference-paxos.js';
 import { twoGenerals } from '../../experiments/two-generals.js';
 import { broadcast, cancelTimer, decide, setTimer } from '../../model/actions.js';

@@ -1,7 +1,7 @@
-import { Figure } from '../../figures/core/figure.js';
 import { capitalize, escapeMarkup, truncate } from '../../figures/core/format-text.js';
 import { type TextBlock, wrapText } from '../../figures/core/text-layout.js';
 import { applyTheme, FAINT, HAIRLINE, pixelCanvas, seriesStyle, WIDTH } from '../../figures/core/theme.js';
+import { Figure } from '../../figures/figure/figure.js';
 import type { Choice } from '../../play/next-choices.js';
 import type { Stage, StageNode } from '../../play/stage-view-model.js';
 import { groupBy } from '../../util/algorithms/collections.js';

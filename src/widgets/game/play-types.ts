@@ -1,8 +1,8 @@
 /* The options and the result of `play`, which both kinds of game share. */
 
+import type { Property } from '../../engines/properties/properties.js';
 import type { Run } from '../../engines/simulate/run.js';
 import type { Move } from '../../engines/state-space/moves.js';
-import type { Property } from '../../engines/state-space/properties.js';
 import type { ToleranceOptions } from '../../engines/tolerance/tolerance.js';
 import type { SaveOptions } from '../../figures/saving/save-options.js';
 import type { Displayable } from '../../jupyter/display.js';

@@ -1,7 +1,7 @@
 import type { Run } from '../../engines/simulate/run.js';
 import { replay } from '../../engines/state-space/replay.js';
-import type { Figure } from '../../figures/core/figure.js';
 import { spaceTime } from '../../figures/diagrams/space-time/space-time.js';
+import type { Figure } from '../../figures/figure/figure.js';
 import type { Game } from '../../play/game.js';
 import { restoreSystem } from '../../play/record-handler-results.js';
 import { restoreGame, type SavedGame } from '../../play/saved-game.js';

@@ -1,5 +1,5 @@
-import { Figure } from '../../figures/core/figure.js';
 import { applyTheme, FAINT, FONT_SIZE, INK, PAPER, WIDTH } from '../../figures/core/theme.js';
+import { Figure } from '../../figures/figure/figure.js';
 import { buildOrderTree, type GeneralsState, listLoyal } from './order-tree.js';
 import { describeGenerals, HALF, layOutTree, type TreeNode } from './tree-layout.js';
 

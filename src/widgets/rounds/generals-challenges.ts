@@ -1,5 +1,5 @@
 /* The challenges that are played on the table of rounds. */
-import { consistency, obedience } from '../../engines/state-space/properties.js';
+import { consistency, obedience } from '../../engines/properties/properties.js';
 import { inRounds } from '../../model/in-rounds.js';
 import { system } from '../../model/system.js';
 import type { Play } from '../game/play-types.js';

@@ -1,14 +1,10 @@
 /* Turns the arguments of `play`, or an attack, into a game in rounds. */
 
 import { attackRecords } from '../../engines/fuzz/timed/attack-record.js';
+import { BUILT_IN_PROPERTIES, checkProperties, judgesOutcomes } from '../../engines/properties/properties.js';
 import { isInRounds, NoProof } from '../../engines/question/round-model.js';
 import { runSystems } from '../../engines/results/result-provenance.js';
 import type { Run } from '../../engines/results/run-record.js';
-import {
-  BUILT_IN_PROPERTIES,
-  checkProperties,
-  judgesOutcomes,
-} from '../../engines/state-space/properties.js';
 import { poseRoundProblem, type ToleranceOptions } from '../../engines/tolerance/tolerance.js';
 import { resolveNodeNames } from '../../figures/core/check-arguments.js';
 import { readHistory } from '../../figures/diagrams/round-table/round-history.js';

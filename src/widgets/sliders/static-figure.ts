@@ -1,7 +1,7 @@
 import { removeAdvice } from '../../engines/built-ins/unproven-results.js';
-import { Figure } from '../../figures/core/figure.js';
 import { escapeMarkup } from '../../figures/core/format-text.js';
 import { applyTheme, FAINT, HAIRLINE, LINE, MARKER, seriesStyle } from '../../figures/core/theme.js';
+import { Figure } from '../../figures/figure/figure.js';
 import { formatShortPercent } from '../../util/text/format-text.js';
 
 /** The precomputed curves for all slider positions. */

@@ -10,7 +10,7 @@ import {
   sometimes,
   termination,
   validity,
-} from '../../../src/engines/state-space/properties.js';
+} from '../../../src/engines/properties/properties.js';
 
 // Answers are written as students write them: without types.
 // biome-ignore lint/suspicious/noExplicitAny: as above

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { decidedValue, type HeardAccept } from '../../../src/assignments/paxos-rounds/decided-value.js';
 import { todo } from '../../../src/assignments/shared/feedback.js';
-import { decisionsIn } from '../../../src/engines/state-space/properties.js';
+import { decisionsIn } from '../../../src/engines/properties/properties.js';
 import type { Acceptor } from '../../../src/protocols/paxos/paxos.js';
 
 type Accepts = readonly HeardAccept[];

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { type Opinion, proposal } from '../../../src/assignments/retired/choose-proposal.js';
 import { todo } from '../../../src/assignments/shared/feedback.js';
-import { decisionsIn } from '../../../src/engines/state-space/properties.js';
+import { decisionsIn } from '../../../src/engines/properties/properties.js';
 
 const check = (answer: unknown) => proposal(answer as never);
 type Opinions = readonly Opinion[];

@@ -2,7 +2,7 @@
 // @module-tag long
 import { describe, expect, test } from 'vitest';
 import type { Feedback } from '../../../src/assignments/shared/feedback.js';
-import { type CourseChecks, findCheck } from '../../../src/grading/find-assignments.js';
+import { type CourseChecks, findCheck } from '../../../src/grading/cells/find-assignments.js';
 import { runNotebook } from '../../../src/grading/runner/run-notebook.node.js';
 import * as library from '../../../src/index.js';
 import { displaySymbol } from '../../../src/jupyter/display.js';

@@ -3,8 +3,8 @@ import { readFileSync, symlinkSync, truncateSync } from 'node:fs';
 import { join } from 'node:path';
 import { strFromU8, unzipSync } from 'fflate';
 import { expect, it } from 'vitest';
-import { Figure } from '../../../src/figures/core/figure.js';
 import { liveBundle } from '../../../src/figures/core/to-plotly.js';
+import { Figure } from '../../../src/figures/figure/figure.js';
 import { folderWith } from '../../support/temp-folder.js';
 import { called, quorumlab, root } from '../run-cli.js';
 

@@ -2,7 +2,7 @@
 /** `crashed` means the worst crashes, and `down` that the last nodes never start. */
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { figureFromPlotly } from '../../../src/figures/core/from-plotly.js';
+import { figureFromPlotly } from '../../../src/figures/figure/from-plotly.js';
 import {
   benOr,
   bracha,

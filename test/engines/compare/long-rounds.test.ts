@@ -1,7 +1,7 @@
 // @module-tag long
 import { expect, test } from 'vitest';
-import { resolveSettings } from '../../../src/engines/compare/options.js';
 import { setUp } from '../../../src/engines/trials/set-up.js';
+import { resolveSettings } from '../../../src/engines/trials/settings.js';
 import { TrialRunner } from '../../../src/engines/trials/trials.js';
 import { compare, run, system, termination } from '../../../src/index.js';
 import { addForRelease } from '../../support/release-tier.js';

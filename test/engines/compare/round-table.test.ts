@@ -1,10 +1,10 @@
 // @module-tag long
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { resolveSettings } from '../../../src/engines/compare/options.js';
 import { deferTable, RoundTrials } from '../../../src/engines/trials/rounds/round-trials.js';
 import type { Script, Trial } from '../../../src/engines/trials/scenario.js';
 import { type Setup, setUp } from '../../../src/engines/trials/set-up.js';
+import { resolveSettings } from '../../../src/engines/trials/settings.js';
 import { TrialRunner } from '../../../src/engines/trials/trials.js';
 import * as library from '../../../src/index.js';
 import { fitRound } from '../../../src/model/network.js';

@@ -3,11 +3,12 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { buildSystem } from '../../../src/engines/builders/build-system.js';
-import { type ComparedProtocol, resolveSettings } from '../../../src/engines/compare/options.js';
+import type { ComparedProtocol } from '../../../src/engines/builders/grid.js';
 import type { Cast } from '../../../src/engines/fuzz/timed/arena.js';
 import { StepCache } from '../../../src/engines/simulate/step-cache.js';
 import { deferCache, type GetCache, shareCache } from '../../../src/engines/trials/known-steps.js';
 import { type Setup, setUp } from '../../../src/engines/trials/set-up.js';
+import { resolveSettings } from '../../../src/engines/trials/settings.js';
 import { TrialRunner } from '../../../src/engines/trials/trials.js';
 import { experiments } from '../../../src/experiments/registry.js';
 import {

@@ -1,12 +1,12 @@
 // @module-tag long
 import { expect, test } from 'vitest';
-import { resolveSettings } from '../../../src/engines/compare/options.js';
 import { Pacer } from '../../../src/engines/fuzz/pacer.js';
 import { Arena } from '../../../src/engines/fuzz/timed/arena.js';
-import { judgesOutcomes } from '../../../src/engines/state-space/properties.js';
-import { Random } from '../../../src/engines/state-space/random.js';
+import { judgesOutcomes } from '../../../src/engines/properties/properties.js';
+import { Random } from '../../../src/engines/random/random.js';
 import { createProblem } from '../../../src/engines/trials/attack-trials.js';
 import { setUp } from '../../../src/engines/trials/set-up.js';
+import { resolveSettings } from '../../../src/engines/trials/settings.js';
 import { CachedTrials } from '../../../src/engines/worst-case/scripts/cached-trials.js';
 import { collectWords } from '../../../src/engines/worst-case/scripts/collect-words.js';
 import { Lockstep } from '../../../src/engines/worst-case/scripts/lockstep.js';

@@ -2,7 +2,7 @@
 // @module-tag long
 
 import { expect, test } from 'vitest';
-import { buildEnd } from '../../../src/engines/results/end-state.js';
+import { buildEnd } from '../../../src/engines/properties/end-state.js';
 import { type End, replay } from '../../../src/index.js';
 import { the } from '../../figures/inspect-figure.js';
 import { chooseByTier } from '../../support/release-tier.js';

@@ -2,7 +2,7 @@
 // @module-tag long
 
 import { expect, test } from 'vitest';
-import { buildEnd } from '../../../src/engines/results/end-state.js';
+import { buildEnd } from '../../../src/engines/properties/end-state.js';
 import { resolveFaults } from '../../../src/engines/state-space/fault-rules.js';
 import { Behaviour } from '../../../src/engines/state-space/local-transitions.js';
 import { buildMove, decodeStep } from '../../../src/engines/state-space/moves.js';

@@ -8,7 +8,7 @@ import * as walks from '../../../src/engines/explore/packed-states/event-numberi
 import * as widths from '../../../src/engines/explore/packed-states/field-widths.js';
 import { PackedStates } from '../../../src/engines/explore/packed-states/packed-states.js';
 import { SequenceSet } from '../../../src/engines/explore/sparse-states/sequence-set.js';
-import { buildEnd } from '../../../src/engines/results/end-state.js';
+import { buildEnd } from '../../../src/engines/properties/end-state.js';
 import {
   always,
   type End,

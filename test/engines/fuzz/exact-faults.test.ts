@@ -22,7 +22,7 @@ import {
   validity,
 } from 'quorumlab';
 import { expect, test, vi } from 'vitest';
-import { Random } from '../../../src/engines/state-space/random.js';
+import { Random } from '../../../src/engines/random/random.js';
 import { addForRelease, chooseByTier } from '../../support/release-tier.js';
 import { floodMin, paxosInRounds, twoRoundKing } from '../../support/round-protocols.ts';
 import { captureWarnings } from '../compare/protocols.js';

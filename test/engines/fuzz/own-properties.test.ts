@@ -2,7 +2,7 @@
 // @module-tag long
 import { always, atEnd, type End, inRounds, type System, system, tolerance } from 'quorumlab';
 import { describe, expect, test } from 'vitest';
-import { Random } from '../../../src/engines/state-space/random.js';
+import { Random } from '../../../src/engines/random/random.js';
 import { chooseByTier } from '../../support/release-tier.js';
 import { floodMin } from '../../support/round-protocols.ts';
 import { SEED } from '../../support/seed.js';

@@ -22,7 +22,7 @@ import {
   unanimity,
 } from 'quorumlab';
 import { expect, test } from 'vitest';
-import { Random } from '../../../src/engines/state-space/random.js';
+import { Random } from '../../../src/engines/random/random.js';
 import { chooseByTier, runsReleaseTier } from '../../support/release-tier.js';
 import { gathering, relay, threeRoundKing, twoRoundKing, vote } from '../../support/round-protocols.ts';
 

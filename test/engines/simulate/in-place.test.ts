@@ -1,9 +1,9 @@
 /** Machines that run in place, against the checked path. This tests the built library, since only that can read closures. */
 // @module-tag long
 import { describe, expect, test } from 'vitest';
+import { trialStreams } from '../../../dist/engines/random/random-streams.js';
 import { AuditedSimulation } from '../../../dist/engines/simulate/audited-simulation.js';
 import { countOutcomes } from '../../../dist/engines/simulate/count-outcomes.js';
-import { trialStreams } from '../../../dist/engines/state-space/random-streams.js';
 import {
   type AnyRole,
   type Context,

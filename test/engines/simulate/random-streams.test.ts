@@ -2,8 +2,8 @@
 import fc from 'fast-check';
 import seedrandom from 'seedrandom';
 import { describe, expect, test } from 'vitest';
+import { type Seed, trialStreams } from '../../../src/engines/random/random-streams.js';
 import { run } from '../../../src/engines/simulate/run.js';
-import { type Seed, trialStreams } from '../../../src/engines/state-space/random-streams.js';
 import { broadcast, send, toss } from '../../../src/model/actions.js';
 import { system } from '../../../src/model/system.js';
 import { ArgumentError } from '../../../src/util/arguments/errors.js';

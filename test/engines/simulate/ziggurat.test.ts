@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { certain, pointDistance, resolveEdgePoint } from '../../../src/engines/state-space/random-delays.js';
+import { certain, pointDistance, resolveEdgePoint } from '../../../src/engines/random/random-delays.js';
 
 /*
  * Computes the density of the ziggurat from its layers, instead of sampling it. The first draw picks one of 256

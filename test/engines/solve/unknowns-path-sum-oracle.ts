@@ -1,4 +1,4 @@
-import { buildEnd } from '../../../src/engines/results/end-state.js';
+import { buildEnd } from '../../../src/engines/properties/end-state.js';
 import {
   add,
   evaluate,

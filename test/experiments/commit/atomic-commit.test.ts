@@ -1,10 +1,10 @@
 import cdf from '@stdlib/stats-base-dists-binomial-cdf';
 import { describe, expect, test } from 'vitest';
 import { explore } from '../../../src/engines/explore/explore.js';
+import { consistency, termination } from '../../../src/engines/properties/properties.js';
 import { run } from '../../../src/engines/simulate/run.js';
 import { sample } from '../../../src/engines/simulate/sample.js';
 import { solve } from '../../../src/engines/solve/solve.js';
-import { consistency, termination } from '../../../src/engines/state-space/properties.js';
 import { range, sweep } from '../../../src/engines/sweep/sweep.js';
 import { commit, lockTimes } from '../../../src/experiments/commit/atomic-commit.js';
 import { lossCurve } from '../../../src/figures/charts/loss-curve.js';

@@ -1,9 +1,9 @@
 // @module-tag long
 import { describe, expect, test } from 'vitest';
 import { explore } from '../../../src/engines/explore/explore.js';
+import { consistency, decides, validity } from '../../../src/engines/properties/properties.js';
 import { run } from '../../../src/engines/simulate/run.js';
 import { sample } from '../../../src/engines/simulate/sample.js';
-import { consistency, decides, validity } from '../../../src/engines/state-space/properties.js';
 import { referencePaxos, referencePaxosFaults } from '../../../src/experiments/paxos/reference-paxos.js';
 import { exponential } from '../../../src/model/network.js';
 import type { System } from '../../../src/model/system.js';

@@ -2,9 +2,9 @@
 import cdf from '@stdlib/stats-base-dists-binomial-cdf';
 import { describe, expect, test } from 'vitest';
 import { explore } from '../../../src/engines/explore/explore.js';
+import { always, sometimes } from '../../../src/engines/properties/properties.js';
 import { type Run, run } from '../../../src/engines/simulate/run.js';
 import { sample } from '../../../src/engines/simulate/sample.js';
-import { always, sometimes } from '../../../src/engines/state-space/properties.js';
 import { snapshot } from '../../../src/experiments/snapshots/snapshot-experiment.js';
 import { exponential, pareto, uniform } from '../../../src/model/network.js';
 import type { Shape } from '../../../src/protocols/topology.js';

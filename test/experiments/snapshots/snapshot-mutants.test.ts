@@ -2,8 +2,8 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { type Exploration, explore } from '../../../src/engines/explore/explore.js';
+import { always, eventually, type Property, sometimes } from '../../../src/engines/properties/properties.js';
 import { type Run, run } from '../../../src/engines/simulate/run.js';
-import { always, eventually, type Property, sometimes } from '../../../src/engines/state-space/properties.js';
 import {
   type Snapshot,
   snapshotIn,

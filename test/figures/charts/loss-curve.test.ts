@@ -4,7 +4,7 @@ import { experiment } from '../../../src/experiments/define-experiment.js';
 import { paxos, paxosRound } from '../../../src/experiments/paxos/paxos.js';
 import { twoGenerals, twoGeneralsResend } from '../../../src/experiments/two-generals.js';
 import { lossCurve } from '../../../src/figures/charts/loss-curve.js';
-import type { Figure } from '../../../src/figures/core/figure.js';
+import type { Figure } from '../../../src/figures/figure/figure.js';
 import { cancelTimer, decide, send, setTimer } from '../../../src/model/actions.js';
 import { constant, type Delay, uniform } from '../../../src/model/network.js';
 import { role } from '../../../src/model/role.js';

@@ -3,8 +3,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { areCountsEqual } from '../../../src/engines/batches/worker-policy.js';
-import { addCounts, countOutcomes } from '../../../src/engines/simulate/count-outcomes.js';
+import { addCounts, areCountsEqual, countOutcomes } from '../../../src/engines/simulate/count-outcomes.js';
 import * as library from '../../../src/index.js';
 
 const { curve, generals, heatMap, lossCurve, oralGeneral, oralMessages, paxosRound, sweep, system } = library;

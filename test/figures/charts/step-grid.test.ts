@@ -4,8 +4,8 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test, vi } from 'vitest';
 import type { FigureParts, PlotlyPart } from '../../../src/figures/core/figure-types.js';
-import { figureFromPlotly } from '../../../src/figures/core/from-plotly.js';
 import { liveBundle, plotlySpecification } from '../../../src/figures/core/to-plotly.js';
+import { figureFromPlotly } from '../../../src/figures/figure/from-plotly.js';
 import { planSave } from '../../../src/figures/saving/plan-save.js';
 import { displayBundle } from '../../../src/figures/saving/save.node.js';
 import {

@@ -1,9 +1,9 @@
 /** `new Figure({ data, layout })`, with traces and a layout that were written for plotly. */
 import type { Data, Layout } from 'plotly.js-dist-min';
 import { expect, test, vi } from 'vitest';
-import { Figure, type FigureParts } from '../../../src/figures/core/figure.js';
-import { figureFromPlotly } from '../../../src/figures/core/from-plotly.js';
 import { plotlySpecification } from '../../../src/figures/core/to-plotly.js';
+import { Figure, type FigureParts } from '../../../src/figures/figure/figure.js';
+import { figureFromPlotly } from '../../../src/figures/figure/from-plotly.js';
 import { planSave } from '../../../src/figures/saving/plan-save.js';
 import { compare, lossCurve, twoGenerals } from '../../../src/index.js';
 

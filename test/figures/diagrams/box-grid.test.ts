@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { panels } from '../../../src/figures/charts/panels.js';
-import type { Figure } from '../../../src/figures/core/figure.js';
 import { textWidth } from '../../../src/figures/core/text-layout.js';
 import { FONT_SIZE } from '../../../src/figures/core/theme.js';
 import { type BoxGridOptions, boxGrid } from '../../../src/figures/diagrams/box-grid.js';
+import type { Figure } from '../../../src/figures/figure/figure.js';
 import { labelsOf, the } from '../inspect-figure.js';
 
 const drawLog = (options: BoxGridOptions = {}) =>

@@ -6,11 +6,11 @@ import { snapshotOf } from '../../../src/experiments/snapshots/assemble-snapshot
 import { cutAt } from '../../../src/experiments/snapshots/consistent-cut.js';
 import { snapshotBank } from '../../../src/experiments/snapshots/snapshot-bank.js';
 import { twoGenerals } from '../../../src/experiments/two-generals.js';
-import type { Figure } from '../../../src/figures/core/figure.js';
-import { figureFromPlotly } from '../../../src/figures/core/from-plotly.js';
 import { cutStyle } from '../../../src/figures/core/theme.js';
 import { plotlySpecification } from '../../../src/figures/core/to-plotly.js';
 import { spaceTime } from '../../../src/figures/diagrams/space-time/space-time.js';
+import type { Figure } from '../../../src/figures/figure/figure.js';
+import { figureFromPlotly } from '../../../src/figures/figure/from-plotly.js';
 import { displayBundle } from '../../../src/figures/saving/save.node.js';
 import { exponential } from '../../../src/model/network.js';
 import { system } from '../../../src/model/system.js';

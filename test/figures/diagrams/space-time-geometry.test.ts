@@ -7,7 +7,6 @@ import { possibleMoves } from '../../../src/engines/state-space/possible-moves.j
 import { replay } from '../../../src/engines/state-space/replay.js';
 import { paxos } from '../../../src/experiments/paxos/paxos.js';
 import { referencePaxos } from '../../../src/experiments/paxos/reference-paxos.js';
-import type { Figure } from '../../../src/figures/core/figure.js';
 import {
   distanceToSegment,
   listSegments,
@@ -17,6 +16,7 @@ import {
   walkPath,
 } from '../../../src/figures/core/geometry.js';
 import { spaceTime } from '../../../src/figures/diagrams/space-time/space-time.js';
+import type { Figure } from '../../../src/figures/figure/figure.js';
 import { constant, uniform } from '../../../src/model/network.js';
 import { axisOf, pathsOf, the, tracesOf } from '../inspect-figure.js';
 

@@ -1,12 +1,12 @@
 // @module-tag long
 import { describe, expect, test } from 'vitest';
 import { type Exploration, explore, exploreSteps } from '../../../src/engines/explore/explore.js';
-import { consistency } from '../../../src/engines/state-space/properties.js';
+import { consistency } from '../../../src/engines/properties/properties.js';
 import { paxosRound } from '../../../src/experiments/paxos/paxos.js';
 import { referencePaxos } from '../../../src/experiments/paxos/reference-paxos.js';
 import { twoGenerals } from '../../../src/experiments/two-generals.js';
-import type { Figure } from '../../../src/figures/core/figure.js';
 import { stateGraph } from '../../../src/figures/diagrams/state-graph/state-graph.js';
+import type { Figure } from '../../../src/figures/figure/figure.js';
 import { displayBundle } from '../../../src/figures/saving/save.node.js';
 import { broadcast, cancelTimer, decide, send, setTimer, toss } from '../../../src/model/actions.js';
 import { role } from '../../../src/model/role.js';

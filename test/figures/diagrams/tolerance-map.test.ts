@@ -1,8 +1,8 @@
 import { afterEach, expect, test, vi } from 'vitest';
 import type { ToleranceRow } from '../../../src/engines/tolerance/tolerance-rows.js';
-import type { Figure } from '../../../src/figures/core/figure.js';
 import { textWidth } from '../../../src/figures/core/text-layout.js';
 import { toleranceMap } from '../../../src/figures/diagrams/tolerance-map.js';
+import type { Figure } from '../../../src/figures/figure/figure.js';
 import { planSave } from '../../../src/figures/saving/plan-save.js';
 import { labelsOf, the } from '../inspect-figure.js';
 

@@ -1,12 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { curve } from '../../../src/figures/charts/curve.js';
-import { Figure } from '../../../src/figures/core/figure.js';
 import type { Size } from '../../../src/figures/core/figure-types.js';
-import { figureFromPlotly } from '../../../src/figures/core/from-plotly.js';
 import { createProvenance } from '../../../src/figures/core/provenance.js';
 import { applyTheme, FONT_SIZE } from '../../../src/figures/core/theme.js';
 import { livePlot } from '../../../src/figures/core/to-plotly.js';
+import { Figure } from '../../../src/figures/figure/figure.js';
+import { figureFromPlotly } from '../../../src/figures/figure/from-plotly.js';
 import { planSave } from '../../../src/figures/saving/plan-save.js';
 import { example } from '../example-figure.js';
 

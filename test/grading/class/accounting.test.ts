@@ -5,14 +5,14 @@ import { join } from 'node:path';
 import { csvParseRows } from 'd3-dsv';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { gradeClass } from '../../../src/grading/gradebook/grade-class.node.js';
+import { applyPoints } from '../../../src/grading/cells/apply-points.js';
+import { gradeClass } from '../../../src/grading/class/grade-class.node.js';
+import { nameStudentPages, renderStudentPage } from '../../../src/grading/feedback/student-page.js';
 import {
   formatCanvasCsv,
   formatGradesCsv,
   formatGradesJson,
 } from '../../../src/grading/gradebook/gradebook-csv.js';
-import { nameStudentPages, renderStudentPage } from '../../../src/grading/gradebook/student-page.js';
-import { applyPoints } from '../../../src/grading/release/apply-points.js';
 import { groupBy } from '../../../src/util/algorithms/collections.js';
 import { requireCases } from '../../support/require-cases.js';
 import { createCourse, DUE, flagged, generals, grade, HEADER, moodle, paxos, wrong } from './grade-class.js';

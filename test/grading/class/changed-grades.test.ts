@@ -3,7 +3,7 @@
 import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { formatChange } from '../../../src/grading/gradebook/changed-grades.js';
+import { formatChange } from '../../../src/grading/record/changed-grades.js';
 import { called } from '../../cli/run-cli.js';
 import { shareGrader } from '../../support/shared-grader.js';
 import { append, createCopy, createEssayCourse, LATER, solve } from './essay-course.js';

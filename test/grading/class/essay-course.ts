@@ -1,8 +1,8 @@
 /** A course of its own assignments. Its notebook `hw` has the checked E.1 and the written E.2 and E.3, of 4 points each. */
 import { join } from 'node:path';
 import { expect } from 'vitest';
-import { renderClassPage } from '../../../src/grading/gradebook/class-page.js';
-import { type ClassOptions, gradeClass } from '../../../src/grading/gradebook/grade-class.node.js';
+import { type ClassOptions, gradeClass } from '../../../src/grading/class/grade-class.node.js';
+import { renderClassPage } from '../../../src/grading/feedback/class-page.js';
 import { isFinal } from '../../../src/grading/gradebook/gradebook.js';
 import { stampRelease } from '../../../src/updates/release-stamp.js';
 import { grader } from './stand-in.js';

@@ -4,7 +4,7 @@ import { execFileSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test, vi } from 'vitest';
-import { type ClassOptions, gradeClass } from '../../../src/grading/gradebook/grade-class.node.js';
+import { type ClassOptions, gradeClass } from '../../../src/grading/class/grade-class.node.js';
 import { isFinal } from '../../../src/grading/gradebook/gradebook.js';
 import { runNotebook } from '../../../src/grading/runner/run-notebook.node.js';
 import { called, root } from '../../cli/run-cli.js';

@@ -1,9 +1,9 @@
 /* A final grade stays while its inputs are the same, whatever a new version of Quorumlab makes of the answer. */
 import { describe, expect, test } from 'vitest';
-import type { Grade } from '../../../src/grading/grade.js';
-import { formatKept } from '../../../src/grading/gradebook/changed-grades.js';
-import { renderStudentPage } from '../../../src/grading/gradebook/student-page.js';
-import type { Grader } from '../../../src/grading/grader-pool.node.js';
+import { renderStudentPage } from '../../../src/grading/feedback/student-page.js';
+import { formatKept } from '../../../src/grading/record/changed-grades.js';
+import type { Grade } from '../../../src/grading/runner/grade.js';
+import type { Grader } from '../../../src/grading/runner/grader-pool.node.js';
 import { createCourse, HEADER, regrade } from './grade-class.js';
 import { grader } from './stand-in.js';
 import { type Files, notebook } from './support.js';

@@ -5,7 +5,7 @@ import {
   type ClassOptions,
   type ClassResults,
   gradeClass,
-} from '../../../src/grading/gradebook/grade-class.node.js';
+} from '../../../src/grading/class/grade-class.node.js';
 import { formatTotalsCsv } from '../../../src/grading/gradebook/gradebook-csv.js';
 import { grader } from './stand-in.js';
 import { createFolder, type Files, notebook, writeFiles } from './support.js';

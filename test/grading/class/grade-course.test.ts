@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { type CourseOptions, gradeCourse } from '../../../src/grading/grade-course.node.js';
-import type { Grader } from '../../../src/grading/grader-pool.node.js';
+import { type CourseOptions, gradeCourse } from '../../../src/grading/class/grade-course.node.js';
+import type { Grader } from '../../../src/grading/runner/grader-pool.node.js';
 import { createCourse, paxos } from './grade-class.js';
 import { grader } from './stand-in.js';
 

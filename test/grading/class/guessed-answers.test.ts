@@ -2,7 +2,7 @@
 // @module-tag long
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { gradeCourse } from '../../../src/grading/grade-course.node.js';
+import { gradeCourse } from '../../../src/grading/class/grade-course.node.js';
 import { shareGrader } from '../../support/shared-grader.js';
 import { createFolder, notebook } from './support.js';
 

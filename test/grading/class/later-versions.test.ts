@@ -2,7 +2,7 @@
 import { renameSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, describe, expect, test, vi } from 'vitest';
-import type { ClassOptions } from '../../../src/grading/gradebook/grade-class.node.js';
+import type { ClassOptions } from '../../../src/grading/class/grade-class.node.js';
 import { stampRelease } from '../../../src/updates/release-stamp.js';
 import { createCourse, generals, HEADER, paxos, regrade, solved } from './grade-class.js';
 import { type Files, notebook } from './support.js';

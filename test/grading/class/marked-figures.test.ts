@@ -3,10 +3,10 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { gradeClass } from '../../../src/grading/gradebook/grade-class.node.js';
+import { gradeClass } from '../../../src/grading/class/grade-class.node.js';
 import { isPending } from '../../../src/grading/gradebook/gradebook.js';
+import { joinAnswerIds } from '../../../src/grading/gradebook/review.js';
 import { AnswerCards } from '../../../src/grading/marking/answer-cards.js';
-import { joinAnswerIds } from '../../../src/grading/marking/review.js';
 import { stampOutputs } from '../../../src/prerequisites/stored-outputs.js';
 import { readPackedFile } from '../../support/releases.js';
 import { grader } from './stand-in.js';

@@ -3,8 +3,8 @@
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { packMoodleFeedback } from '../../../src/grading/gradebook/feedback-archives.node.js';
-import { fillWorksheet } from '../../../src/grading/gradebook/fill-worksheet.node.js';
+import { packMoodleFeedback } from '../../../src/grading/feedback/feedback-archives.node.js';
+import { fillWorksheet } from '../../../src/grading/feedback/fill-worksheet.node.js';
 import { type Gradebook, sumFinal } from '../../../src/grading/gradebook/gradebook.js';
 import { chooseByTier } from '../../support/release-tier.js';
 import { requireCases } from '../../support/require-cases.js';

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
+import { renderStudentPage } from '../../../src/grading/feedback/student-page.js';
 import {
   formatCanvasCsv,
   formatGradesCsv,
   formatGradesJson,
 } from '../../../src/grading/gradebook/gradebook-csv.js';
-import { renderStudentPage } from '../../../src/grading/gradebook/student-page.js';
 import { createCourse, DUE, generals, grade, HEADER, paxos, regrade, solved, wrong } from './grade-class.js';
 import { notebook } from './support.js';
 

@@ -2,7 +2,7 @@
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { afterEach, describe, expect, test, vi } from 'vitest';
-import { renderClassPage } from '../../../src/grading/gradebook/class-page.js';
+import { renderClassPage } from '../../../src/grading/feedback/class-page.js';
 import { listUnknownLateness } from '../../../src/grading/gradebook/gradebook.js';
 import { countDaysLate } from '../../../src/grading/settings/calendar.node.js';
 import { parseTime } from '../../../src/grading/settings/parse-time.node.js';

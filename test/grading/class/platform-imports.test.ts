@@ -1,8 +1,8 @@
 /* A file for a platform never damages what is there. */
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { fillWorksheet } from '../../../src/grading/gradebook/fill-worksheet.node.js';
-import { gradeClass } from '../../../src/grading/gradebook/grade-class.node.js';
+import { gradeClass } from '../../../src/grading/class/grade-class.node.js';
+import { fillWorksheet } from '../../../src/grading/feedback/fill-worksheet.node.js';
 import { formatCanvasCsv } from '../../../src/grading/gradebook/gradebook-csv.js';
 import { importGradebook } from './canvas-double.js';
 import { createCourse, DUE, flagged, grade, HEADER, moodle, solved } from './grade-class.js';

@@ -6,8 +6,8 @@ import { describe, expect, test } from 'vitest';
 import {
   packCanvasFeedback,
   packMoodleFeedback,
-} from '../../../src/grading/gradebook/feedback-archives.node.js';
-import { fillWorksheet } from '../../../src/grading/gradebook/fill-worksheet.node.js';
+} from '../../../src/grading/feedback/feedback-archives.node.js';
+import { fillWorksheet } from '../../../src/grading/feedback/fill-worksheet.node.js';
 import { collapseGroups, type Gradebook } from '../../../src/grading/gradebook/gradebook.js';
 import { formatCanvasCsv } from '../../../src/grading/gradebook/gradebook-csv.js';
 import { DUE, flagged, generals, grade, HEADER, moodle, paxos, solved, wrong } from './grade-class.js';

@@ -2,10 +2,10 @@
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { fillWorksheet } from '../../../src/grading/feedback/fill-worksheet.node.js';
+import { renderStudentPage } from '../../../src/grading/feedback/student-page.js';
 import { renderClassTable } from '../../../src/grading/gradebook/class-table.js';
-import { fillWorksheet } from '../../../src/grading/gradebook/fill-worksheet.node.js';
 import { formatCanvasCsv } from '../../../src/grading/gradebook/gradebook-csv.js';
-import { renderStudentPage } from '../../../src/grading/gradebook/student-page.js';
 import { createCourse, generals, moodle, regrade } from './grade-class.js';
 import { downloadWorksheet } from './moodle-double.js';
 import type { Files } from './support.js';

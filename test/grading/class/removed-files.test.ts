@@ -2,9 +2,9 @@
 import { readdirSync, readFileSync, renameSync, rmSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { renderStudentPage } from '../../../src/grading/feedback/student-page.js';
 import { type Gradebook, isFinal } from '../../../src/grading/gradebook/gradebook.js';
 import { formatCanvasCsv } from '../../../src/grading/gradebook/gradebook-csv.js';
-import { renderStudentPage } from '../../../src/grading/gradebook/student-page.js';
 import { createCourse, generals, HEADER, moodle, paxos, regrade, solved } from './grade-class.js';
 import { downloadWorksheet, PROFILE_ZONE } from './moodle-double.js';
 import { grader } from './stand-in.js';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { readCourseSettings } from '../../../src/grading/settings/course-settings.node.js';
 import { parseDeadline, parseTime } from '../../../src/grading/settings/parse-time.node.js';
-import { collectProblem } from '../../../src/grading/settings/read-text.node.js';
+import { collectProblem } from '../../../src/grading/text/read-text.node.js';
 import { createFolder } from './support.js';
 
 function parse(text: string, timeZone?: string): string {

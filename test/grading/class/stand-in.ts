@@ -1,5 +1,5 @@
-import { findAssignments } from '../../../src/grading/find-assignments.js';
-import type { Grader } from '../../../src/grading/grader-pool.node.js';
+import { findAssignments } from '../../../src/grading/cells/find-assignments.js';
+import type { Grader } from '../../../src/grading/runner/grader-pool.node.js';
 
 const VERDICTS = ['right', 'by hand', 'not started'] as const;
 const SUGGESTION = { points: 1, verdict: 'wrong', feedback: 'It fails for <3> messages.' } as const;

@@ -1,7 +1,7 @@
 /* What a feedback page explains, and what it withholds. */
 import { expect, test } from 'vitest';
-import { renderStudentPage } from '../../../src/grading/gradebook/student-page.js';
-import type { Grader } from '../../../src/grading/grader-pool.node.js';
+import { renderStudentPage } from '../../../src/grading/feedback/student-page.js';
+import type { Grader } from '../../../src/grading/runner/grader-pool.node.js';
 import { createCourse, HEADER, regrade, solved, wrong } from './grade-class.js';
 import { grader } from './stand-in.js';
 import { createCourse as createWrittenCourse, homework } from './written-course.js';

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { gradeClass } from '../../../src/grading/gradebook/grade-class.node.js';
+import { gradeClass } from '../../../src/grading/class/grade-class.node.js';
 import { createCourse, grade, HEADER, moodle, solved } from './grade-class.js';
 import { downloadWorksheet, LANGUAGES, type Language, PROFILE_ZONE } from './moodle-double.js';
 import { grader } from './stand-in.js';

@@ -3,7 +3,7 @@
 import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { gradeClass } from '../../../src/grading/gradebook/grade-class.node.js';
+import { gradeClass } from '../../../src/grading/class/grade-class.node.js';
 import { type Cell, getSource } from '../../../src/jupyter/notebook.js';
 import { called, root } from '../../cli/run-cli.js';
 import { chooseByTier } from '../../support/release-tier.js';

@@ -3,9 +3,9 @@
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { gradeClass } from '../../../src/grading/gradebook/grade-class.node.js';
+import { gradeClass } from '../../../src/grading/class/grade-class.node.js';
 import { isPending } from '../../../src/grading/gradebook/gradebook.js';
-import { createAnswerId, joinAnswerIds } from '../../../src/grading/marking/review.js';
+import { createAnswerId, joinAnswerIds } from '../../../src/grading/gradebook/review.js';
 import { traceUsedCode } from '../../../src/grading/marking/used-code.node.js';
 import { readPackedFile } from '../../support/releases.js';
 import { grader } from './stand-in.js';

@@ -4,7 +4,7 @@ import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { crc32 } from 'node:zlib';
 import { describe, expect, test } from 'vitest';
-import { type ClassOptions, gradeClass } from '../../../src/grading/gradebook/grade-class.node.js';
+import { type ClassOptions, gradeClass } from '../../../src/grading/class/grade-class.node.js';
 import { isFinal } from '../../../src/grading/gradebook/gradebook.js';
 import { readPackedFile } from '../../support/releases.js';
 import { createCourse, generals, HEADER, paxos, solved } from './grade-class.js';

@@ -2,9 +2,9 @@
 // @module-tag long
 import { expect, test } from 'vitest';
 import { Client } from '../../../kernel/test/support/kernel-client.js';
-import type { CellGrade } from '../../../src/grading/grade.js';
-import { gradeNotebook } from '../../../src/grading/grade-notebook.node.js';
-import { fingerprintCell } from '../../../src/grading/handout-cells.node.js';
+import { fingerprintCell } from '../../../src/grading/cells/handout-cells.node.js';
+import { gradeNotebook } from '../../../src/grading/grader/grade-notebook.node.js';
+import type { CellGrade } from '../../../src/grading/runner/grade.js';
 import { runNotebook } from '../../../src/grading/runner/run-notebook.node.js';
 import { VERDICT_TYPE } from '../../../src/notebook/display-feedback.js';
 import { chooseByTier } from '../../support/release-tier.js';

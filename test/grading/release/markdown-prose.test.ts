@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { listImageLinks, removeComments } from '../../../src/grading/release/markdown-prose.js';
+import { listImageLinks, removeComments } from '../../../src/grading/cells/markdown-prose.js';
 
 test.each([
   ['a <!-- 42 --> b <!--\n\n43\n--> c', 'a  b  c'],

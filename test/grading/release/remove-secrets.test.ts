@@ -1,8 +1,8 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { findCheck } from '../../../src/grading/find-assignments.js';
+import { findCheck } from '../../../src/grading/cells/find-assignments.js';
+import { createStudentCopy } from '../../../src/grading/cells/student-copy.js';
 import { createRelease, type Release } from '../../../src/grading/release/create-release.node.js';
-import { createStudentCopy } from '../../../src/grading/student-copy.js';
 import type { Cell } from '../../../src/jupyter/notebook.js';
 import { folderWith } from '../../support/temp-folder.js';
 

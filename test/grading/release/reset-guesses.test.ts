@@ -1,8 +1,8 @@
 /** A handout's guess is empty, has the buttons of its comment, and is judged by the first cell below that names it. */
 import { expect, test } from 'vitest';
-import { parseChoices } from '../../../src/grading/release/guess-choices.js';
-import { checkGuesses } from '../../../src/grading/release/reset-guesses.js';
-import { createStudentCopy } from '../../../src/grading/student-copy.js';
+import { parseChoices } from '../../../src/grading/cells/guess-choices.js';
+import { checkGuesses } from '../../../src/grading/cells/reset-guesses.js';
+import { createStudentCopy } from '../../../src/grading/cells/student-copy.js';
 import { type Cell, getSource, type Notebook } from '../../../src/jupyter/notebook.js';
 import { stampRelease } from '../../../src/updates/release-stamp.js';
 import { createNotebook, readOldNotebooks, text, update } from '../../updates/sample-notebooks.js';

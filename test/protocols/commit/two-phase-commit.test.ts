@@ -2,9 +2,9 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { explore } from '../../../src/engines/explore/explore.js';
+import { always, consistency, decides, termination } from '../../../src/engines/properties/properties.js';
 import { run } from '../../../src/engines/simulate/run.js';
 import type { ExploreFaults } from '../../../src/engines/state-space/fault-rules.js';
-import { always, consistency, decides, termination } from '../../../src/engines/state-space/properties.js';
 import { type Delay, exponential, uniform } from '../../../src/model/network.js';
 import { system } from '../../../src/model/system.js';
 import { commitByPaxos } from '../../../src/protocols/commit/commit-by-paxos.js';

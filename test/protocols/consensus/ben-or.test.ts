@@ -2,10 +2,10 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { explore } from '../../../src/engines/explore/explore.js';
+import { always, sometimes } from '../../../src/engines/properties/properties.js';
 import { run } from '../../../src/engines/simulate/run.js';
 import { messagesSent } from '../../../src/engines/solve/event-counts.js';
 import { solve } from '../../../src/engines/solve/solve.js';
-import { always, sometimes } from '../../../src/engines/state-space/properties.js';
 import { benOr, benOrRounds } from '../../../src/experiments/consensus/ben-or.js';
 import { exponential } from '../../../src/model/network.js';
 import { type End, system } from '../../../src/model/system.js';

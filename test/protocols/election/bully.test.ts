@@ -6,8 +6,8 @@ import {
   findTerminalStates,
   getSearchSetup,
 } from '../../../src/engines/explore/state-graph.js';
+import { always } from '../../../src/engines/properties/properties.js';
 import { run } from '../../../src/engines/simulate/run.js';
-import { always } from '../../../src/engines/state-space/properties.js';
 import { uniform } from '../../../src/model/network.js';
 import { type End, system } from '../../../src/model/system.js';
 import { type BullyNode, bully, bullyMessages } from '../../../src/protocols/election/bully.js';

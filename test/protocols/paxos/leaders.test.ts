@@ -1,8 +1,8 @@
 // @module-tag long
 import { describe, expect, test } from 'vitest';
 import { explore } from '../../../src/engines/explore/explore.js';
+import { consistency, decides, decisionsIn } from '../../../src/engines/properties/properties.js';
 import { run } from '../../../src/engines/simulate/run.js';
-import { consistency, decides, decisionsIn } from '../../../src/engines/state-space/properties.js';
 import { send, setTimer } from '../../../src/model/actions.js';
 import { together } from '../../../src/model/compose-roles.js';
 import { exponential, uniform } from '../../../src/model/network.js';

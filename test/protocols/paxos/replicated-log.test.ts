@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { explore } from '../../../src/engines/explore/explore.js';
+import { always } from '../../../src/engines/properties/properties.js';
 import { createRunner, run } from '../../../src/engines/simulate/run.js';
-import { always } from '../../../src/engines/state-space/properties.js';
 import { together } from '../../../src/model/compose-roles.js';
 import type { FaultOptions } from '../../../src/model/faults.js';
 import { exponential, type NetworkOptions, uniform } from '../../../src/model/network.js';

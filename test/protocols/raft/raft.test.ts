@@ -1,10 +1,10 @@
 // @module-tag long
 import { describe, expect, test } from 'vitest';
 import { explore } from '../../../src/engines/explore/explore.js';
+import { type Property, sometimes } from '../../../src/engines/properties/properties.js';
 import { run } from '../../../src/engines/simulate/run.js';
 import { sample } from '../../../src/engines/simulate/sample.js';
 import type { ExploreFaults as Faults } from '../../../src/engines/state-space/fault-rules.js';
-import { type Property, sometimes } from '../../../src/engines/state-space/properties.js';
 import { raft as raftRuns } from '../../../src/experiments/raft/raft.js';
 import { raftSafety, withHistory } from '../../../src/experiments/raft/raft-safety.js';
 import { constant, uniform } from '../../../src/model/network.js';

@@ -1,7 +1,7 @@
 /** After a win, a challenge replays the attack on its repaired protocol. An end without a win explains itself. */
 import { describe, expect, test } from 'vitest';
+import { Random } from '../../../src/engines/random/random.js';
 import type { Move } from '../../../src/engines/state-space/moves.js';
-import { Random } from '../../../src/engines/state-space/random.js';
 import type { Game } from '../../../src/play/game.js';
 import { wayOn } from '../../../src/play/hint-search.js';
 import { restoreGame, type SavedGame, saveGame } from '../../../src/play/saved-game.js';

@@ -2,7 +2,7 @@ import type { End, System } from '../../../model/system.js';
 import { ArgumentError } from '../../../util/arguments/errors.js';
 import { runMuted } from '../../../util/side-effects/mute-console.js';
 import { formatList } from '../../../util/text/format-text.js';
-import { describePredicate, type Predicate } from '../../state-space/properties.js';
+import { describePredicate, type Predicate } from '../../properties/properties.js';
 import { findOuterState } from './source-analysis.js';
 
 /** A property or a constraint behaved differently on the same state. */

@@ -2,22 +2,18 @@ import type { Local } from '../../../model/step/local-step.js';
 import type { System } from '../../../model/system.js';
 import { canonicalJson } from '../../../model/values/value.js';
 import { ArgumentError } from '../../../util/arguments/errors.js';
+import { describePredicate, type Predicate, type Property } from '../../properties/properties.js';
 import { type FaultRules, isReserved } from '../../state-space/fault-rules.js';
 import type { Activity } from '../../state-space/handler-activity.js';
 import {
   Behaviour,
   CRASH,
+  evaluateOnLocals,
   type LocalTransition,
   type PendingEvent,
   RECOVER,
   START,
 } from '../../state-space/local-transitions.js';
-import {
-  describePredicate,
-  evaluateOnLocals,
-  type Predicate,
-  type Property,
-} from '../../state-space/properties.js';
 import { listByzantineMessages } from '../../state-space/successors.js';
 import { SortKeys } from './sort-keys.js';
 import { applySwap, type Images, type Swap } from './swap-nodes.js';

@@ -1,9 +1,7 @@
-/* Reasons why a search that found no violation is weak evidence. */
-import type { System } from '../../../model/system.js';
 import { formatList } from '../../../util/text/format-text.js';
 import type { PurityMonitor } from '../../explore/diagnostics/purity-monitor.js';
-import { isAgreement, obedience, type Property, unanimity, validity } from '../../state-space/properties.js';
-import type { Problem } from '../options.js';
+import { isAgreement, obedience, type Property, unanimity, validity } from '../../properties/properties.js';
+import type { Problem } from '../../question/problem.js';
 import type { FuzzSearch, Stop } from '../search.js';
 import { dependsOnInputs } from './fault-free-runs.js';
 
@@ -135,6 +133,3 @@ export function findInputCaveat(problem: Problem): Finding | null {
   if (!others.every((other) => dependsOnInputs(problem, [first, other]) === false)) return null;
   return INPUTS_IGNORED;
 }
-
-export const hasTimers = ({ roles }: System): boolean =>
-  roles.some(({ timer = {} }) => Object.keys(timer).length > 0);

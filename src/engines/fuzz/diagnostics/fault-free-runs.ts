@@ -5,8 +5,8 @@ import { deepEqual, type Value } from '../../../model/values/value.js';
 import { ProtocolError } from '../../../util/arguments/errors.js';
 import { runMuted } from '../../../util/side-effects/mute-console.js';
 import { fillInputs } from '../../question/input-values.js';
+import type { Problem, TimedModel } from '../../question/problem.js';
 import { createRunner, type Run } from '../../simulate/run.js';
-import type { Problem, TimedModel } from '../options.js';
 
 /** A run has at most this many events, and this share of the steps that the adversary may spend on fault-free runs. */
 const MAX_EVENTS = 1_000;

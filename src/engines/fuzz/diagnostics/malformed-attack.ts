@@ -1,6 +1,6 @@
 /* Names the malformed message on which an attack rests, so that a missing check is not taken for a flaw of the algorithm. */
 import type { Value } from '../../../model/values/value.js';
-import type { Problem, TimedModel } from '../options.js';
+import type { Problem, TimedModel } from '../../question/problem.js';
 import { Pacer } from '../pacer.js';
 import type { Message } from '../timed/timed-run.js';
 import { TimedRunner } from '../timed/timed-runner.js';

@@ -5,9 +5,9 @@ import type { System } from '../../../model/system.js';
 import { deepEqual, type Value } from '../../../model/values/value.js';
 import { ProtocolError } from '../../../util/arguments/errors.js';
 import { fillInputs, inventValue, listInputValues } from '../../question/input-values.js';
+import type { Problem, TimedModel } from '../../question/problem.js';
 import { applyFaults, silenceNodes } from '../../state-space/fault-rules.js';
 import { TransitionCache } from '../../state-space/transition-cache.js';
-import type { Problem, TimedModel } from '../options.js';
 import type { Pacer } from '../pacer.js';
 
 /** Who the traitors of a run are, and what inputs the nodes have. */

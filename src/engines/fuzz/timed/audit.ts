@@ -11,9 +11,9 @@ import { countSendsBeforeDecision, type Local, localStep } from '../../../model/
 import type { System } from '../../../model/system.js';
 import { addTime } from '../../../model/time.js';
 import { deepEqual, type Value } from '../../../model/values/value.js';
+import type { Problem, TimedModel } from '../../question/problem.js';
 import { initialLocals } from '../../state-space/initial-local-states.js';
 import type { Move } from '../../state-space/moves.js';
-import type { Problem, TimedModel } from '../options.js';
 
 export interface AuditedRun {
   /** With the inputs and the silent traitors of the run. */

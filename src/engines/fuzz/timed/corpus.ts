@@ -1,4 +1,4 @@
-import type { Random } from '../../state-space/random.js';
+import type { Random } from '../../random/random.js';
 import type { Summary } from './situation.js';
 
 /** The random stream of each epoch of a run. Another run repeats its beginning by using the first of these. */

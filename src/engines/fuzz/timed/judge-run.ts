@@ -1,7 +1,7 @@
 import { drain } from '../../../util/algorithms/drain-generator.js';
-import { evaluatePredicate, type Property } from '../../state-space/properties.js';
+import { evaluatePredicate, type Property } from '../../properties/properties.js';
+import type { Problem } from '../../question/problem.js';
 import { BoundClock, countExtraSteps, type Ending } from '../healed-phase.js';
-import type { Problem } from '../options.js';
 import type { Paced } from '../pacer.js';
 import type { TimedRun } from './timed-run.js';
 

@@ -18,7 +18,7 @@
  */
 import { holdsSignature, isSignature } from '../../../model/signature-formats.js';
 import type { Value } from '../../../model/values/value.js';
-import type { Random } from '../../state-space/random.js';
+import type { Random } from '../../random/random.js';
 import {
   type Container,
   findStrings,

@@ -1,5 +1,5 @@
 import { deepEqual, type Value } from '../../../model/values/value.js';
-import type { Random } from '../../state-space/random.js';
+import type { Random } from '../../random/random.js';
 import { applyMalformation, type Malformation, Malformations } from './malformations.js';
 import { readAt, replaceAt, rewrite } from './message-parts.js';
 import type { Mutator } from './mutator.js';

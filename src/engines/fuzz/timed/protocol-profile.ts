@@ -8,7 +8,7 @@ import { ProtocolError } from '../../../util/arguments/errors.js';
 import { placeFaulty } from '../../faults/suspects.js';
 import { fillInputs, listInputValues, takesInput } from '../../question/input-values.js';
 import { isInRounds } from '../../question/round-model.js';
-import { Random } from '../../state-space/random.js';
+import { Random } from '../../random/random.js';
 import { type Paced, resumeWithin } from '../pacer.js';
 import type { Arena, Cast } from './arena.js';
 import { LONGEST_DELAY } from './delays.js';

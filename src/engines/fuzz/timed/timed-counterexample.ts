@@ -1,8 +1,8 @@
 import type { System } from '../../../model/system.js';
 import { runMuted } from '../../../util/side-effects/mute-console.js';
+import type { Property } from '../../properties/properties.js';
 import { toRoundProblem } from '../../question/round-model.js';
 import { toMoves } from '../../state-space/execution.js';
-import type { Property } from '../../state-space/properties.js';
 import { type Counterexample, confirm } from '../counterexamples.js';
 import type { Witness } from '../runner.js';
 import type { Cast } from './arena.js';

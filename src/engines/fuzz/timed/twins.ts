@@ -2,7 +2,7 @@ import type { Effect } from '../../../model/event.js';
 import { freezeChanges } from '../../../model/values/freeze-canonical.js';
 import { deepEqual } from '../../../model/values/value.js';
 import { ProtocolError } from '../../../util/arguments/errors.js';
-import type { Random } from '../../state-space/random.js';
+import type { Random } from '../../random/random.js';
 import type { AddressedEvent, CachedLocal, Transition } from '../../state-space/transition-cache.js';
 import type { Arena } from './arena.js';
 import type { Plan } from './plan.js';

@@ -16,11 +16,11 @@ import { deepEqual, type Value } from '../../../model/values/value.js';
 import { isDownThroughout } from '../../faults/faulty-nodes.js';
 import type { Cast } from '../../fuzz/timed/arena.js';
 import { createRoundModel, isInRounds, NoProof, type RoundModel } from '../../question/round-model.js';
+import type { StreamState } from '../../random/random-streams.js';
 import { isUserError } from '../../shrink/goals.js';
 import { getDefaultEventLimit } from '../../simulate/run-limits.js';
 import { SimulatedNetwork } from '../../simulate/simulated-network.js';
 import type { Lie } from '../../simulate/simulation.js';
-import type { StreamState } from '../../state-space/random-streams.js';
 import { createProblem } from '../attack-trials.js';
 import type { Setup } from '../set-up.js';
 

@@ -3,7 +3,7 @@ import { roundTime } from '../../../model/time.js';
 import { Pacer } from '../../fuzz/pacer.js';
 import type { Cast } from '../../fuzz/timed/arena.js';
 import { TimedRunner } from '../../fuzz/timed/timed-runner.js';
-import type { Random } from '../../state-space/random.js';
+import type { Random } from '../../random/random.js';
 import { createProblem } from '../../trials/attack-trials.js';
 import type { Attack, Warn, Work } from '../../trials/scenario.js';
 import type { Setup } from '../../trials/set-up.js';

@@ -11,7 +11,7 @@
  */
 import { distinct } from '../../../util/algorithms/collections.js';
 import { mix } from '../../../util/algorithms/pair-table.js';
-import type { Random } from '../../state-space/random.js';
+import type { Random } from '../../random/random.js';
 import type { Work } from '../../trials/scenario.js';
 import type { Setup } from '../../trials/set-up.js';
 import type { UnsafeScenarios } from '../../trials/unsafe-scenarios.js';

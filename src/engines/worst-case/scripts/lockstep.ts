@@ -16,8 +16,8 @@ import { mix, PairTable } from '../../../util/algorithms/pair-table.js';
 import type { Arena, Cast } from '../../fuzz/timed/arena.js';
 import { getMessage } from '../../fuzz/timed/timed-run.js';
 import { takesInput } from '../../question/input-values.js';
+import type { Random } from '../../random/random.js';
 import { isUserError } from '../../shrink/goals.js';
-import type { Random } from '../../state-space/random.js';
 import type { AddressedEvent, CachedLocal } from '../../state-space/transition-cache.js';
 import type { Vocabulary, Word } from './vocabulary.js';
 

@@ -12,9 +12,9 @@ import type { PlanKey } from '../../fuzz/timed/plan.js';
 import { getMessage } from '../../fuzz/timed/timed-run.js';
 import type { TimedRunner } from '../../fuzz/timed/timed-runner.js';
 import { fillInputs, takesInput } from '../../question/input-values.js';
+import type { Random } from '../../random/random.js';
+import { createStream, trialStreams } from '../../random/random-streams.js';
 import { isUserError } from '../../shrink/goals.js';
-import type { Random } from '../../state-space/random.js';
-import { createStream, trialStreams } from '../../state-space/random-streams.js';
 import type { Setup } from '../../trials/set-up.js';
 import type { CachedTrials, Speech } from './cached-trials.js';
 

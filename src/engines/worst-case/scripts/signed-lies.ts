@@ -5,7 +5,7 @@ import { addTime } from '../../../model/time.js';
 import type { Value } from '../../../model/values/value.js';
 import { groupBy } from '../../../util/algorithms/collections.js';
 import { findStrings } from '../../fuzz/timed/message-parts.js';
-import type { Random } from '../../state-space/random.js';
+import type { Random } from '../../random/random.js';
 import type { TransitionCache } from '../../state-space/transition-cache.js';
 import type { Speech } from './cached-trials.js';
 import type { LoyalRecording } from './record-runs.js';

@@ -1,13 +1,13 @@
 /* Stands in for a chart of a verdict if no row has it. An error would also take away the other panels and the rest of the cell. */
 import { listRowDetails } from '../../../engines/compare/rows/rows.js';
-import { createFigure } from '../../core/create-figure.js';
-import type { Figure } from '../../core/figure.js';
 import { escapeMarkup } from '../../core/format-text.js';
 import type { Style } from '../../core/options.js';
 import { describeRowSources } from '../../core/provenance.js';
 import type { Plot } from '../../core/redraw.js';
 import { annotateAbove, wrapText } from '../../core/text-layout.js';
 import { applyTheme, FONT_SIZE, HEIGHT, MARGIN, pixelCanvas, WIDTH } from '../../core/theme.js';
+import { createFigure } from '../../figure/create-figure.js';
+import type { Figure } from '../../figure/figure.js';
 import { type Drawn, readQuantity } from '../row-formula.js';
 import { addEvidence } from './comparison-sweep.js';
 import { defineFailures, explainMissingVerdicts, listShownColumns } from './describe-method.js';

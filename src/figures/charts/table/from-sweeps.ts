@@ -1,5 +1,5 @@
 /* Converts sweeps to the table of a line chart. */
-import type { Seed } from '../../../engines/state-space/random-streams.js';
+import type { Seed } from '../../../engines/random/random-streams.js';
 import type { Sweep, SweepPoint } from '../../../engines/sweep/sweep.js';
 import type { Parameters } from '../../../model/system.js';
 import { type Estimate, hasRate, isEstimate } from '../../../stats/confidence-interval.js';

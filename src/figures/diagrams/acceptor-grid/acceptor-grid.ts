@@ -9,11 +9,11 @@ import {
 import { ArgumentError } from '../../../util/arguments/errors.js';
 import { formatList } from '../../../util/text/format-text.js';
 import { checkRun, chooseNames, resolveNodeNames } from '../../core/check-arguments.js';
-import type { Figure } from '../../core/figure.js';
 import type { Row } from '../../core/figure-types.js';
 import { formatQuantity } from '../../core/format-text.js';
 import { FIGURE_OPTIONS, type FigureOptions, type OptionTable, parseOptions } from '../../core/options.js';
 import { describeRunSource } from '../../core/provenance.js';
+import type { Figure } from '../../figure/figure.js';
 import { createDiagram } from '../create-diagram.js';
 import { type Cell, type Column, drawGrid } from './draw-grid.js';
 import {

@@ -5,12 +5,12 @@ import { checkChoice, formatValue } from '../../../util/arguments/argument-check
 import { ArgumentError } from '../../../util/arguments/errors.js';
 import { formatList } from '../../../util/text/format-text.js';
 import { resolveNodeNames } from '../../core/check-arguments.js';
-import type { Figure } from '../../core/figure.js';
 import { slugify } from '../../core/format-text.js';
 import type { Point } from '../../core/geometry.js';
 import { FIGURE_OPTIONS, type FigureOptions, parseOptions } from '../../core/options.js';
 import { describeRunSource } from '../../core/provenance.js';
 import { FAINT, HAIRLINE, INK, LINE, PAPER, TRAITOR, WIDTH } from '../../core/theme.js';
+import type { Figure } from '../../figure/figure.js';
 import { formatCompact, listFieldsRoundFirst } from '../../narration/describe-value.js';
 import { createLabeller, getMessageType, type Labelling } from '../../narration/message-labels.js';
 import { createDiagram } from '../create-diagram.js';

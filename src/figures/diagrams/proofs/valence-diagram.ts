@@ -5,11 +5,11 @@ import {
   formatValue,
 } from '../../../util/arguments/argument-checks.js';
 import { ArgumentError } from '../../../util/arguments/errors.js';
-import type { Figure } from '../../core/figure.js';
 import { interpolate, type Point } from '../../core/geometry.js';
 import { FIGURE_OPTIONS, type FigureOptions, parseOptions } from '../../core/options.js';
 import { textWidth, WIDEST_FONT } from '../../core/text-layout.js';
 import { BIVALENT, FAINT, FONT_SIZE, HAIRLINE, INK, isPlain, seriesStyle } from '../../core/theme.js';
+import type { Figure } from '../../figure/figure.js';
 import { createDiagram } from '../create-diagram.js';
 import { DrawingBuilder } from './drawing-builder.js';
 

@@ -7,10 +7,10 @@ import { checkArray, formatValue, isRecord } from '../../../util/arguments/argum
 import { ArgumentError } from '../../../util/arguments/errors.js';
 import { formatList } from '../../../util/text/format-text.js';
 import { checkRun, chooseNames, resolveNodeNames } from '../../core/check-arguments.js';
-import type { Figure } from '../../core/figure.js';
 import type { Row } from '../../core/figure-types.js';
 import { formatQuantity } from '../../core/format-text.js';
 import { FIGURE_OPTIONS, type FigureOptions, parseOptions } from '../../core/options.js';
+import type { Figure } from '../../figure/figure.js';
 import { formatRound } from '../../narration/round-states.js';
 import { readRoundNames } from '../../narration/rounds.js';
 import { createDiagram } from '../create-diagram.js';

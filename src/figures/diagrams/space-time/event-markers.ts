@@ -5,11 +5,11 @@ import type { PlotlyPart } from '../../core/figure-types.js';
 import { truncate } from '../../core/format-text.js';
 import type { Point } from '../../core/geometry.js';
 import { DECISION, FAINT, HAIRLINE, INK, PAPER, TRAITOR } from '../../core/theme.js';
+import { getTimeAxis } from '../../core/time-axis.js';
 import { createTrace } from '../../core/traces.js';
 import { describeChanges, describeMessage, describeValue } from '../../narration/describe-value.js';
 import { isLateStart } from '../../narration/late-starts.js';
 import { omitSignatures } from '../../narration/message-labels.js';
-import { getTimeAxis } from '../time-axis.js';
 import { wrapNote } from './event-notes.js';
 
 const DOT = 9;

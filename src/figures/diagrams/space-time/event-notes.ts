@@ -12,10 +12,10 @@ import { ArgumentError } from '../../../util/arguments/errors.js';
 import { formatList } from '../../../util/text/format-text.js';
 import type { Point } from '../../core/geometry.js';
 import { isPlain } from '../../core/theme.js';
+import { isExplored } from '../../core/time-axis.js';
 import { formatCompact, listFields, readField } from '../../narration/describe-value.js';
 import { omitSignatures } from '../../narration/message-labels.js';
 import { listInitialStates, type Violation } from '../../narration/violations.js';
-import { isExplored } from '../time-axis.js';
 import type { AnalysedCut, CutTimes } from './cuts.js';
 import type { SpaceTimeOptions } from './options.js';
 

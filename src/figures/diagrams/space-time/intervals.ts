@@ -7,10 +7,10 @@ import { checkFunction, checkRecord } from '../../../util/arguments/argument-che
 import type { PlotlyPart } from '../../core/figure-types.js';
 import { escapeMarkup } from '../../core/format-text.js';
 import type { Point } from '../../core/geometry.js';
+import { isExplored } from '../../core/time-axis.js';
 import { createLegendTrace, createTrace } from '../../core/traces.js';
 import { readField } from '../../narration/describe-value.js';
 import { listInitialStates } from '../../narration/violations.js';
-import { isExplored } from '../time-axis.js';
 import type { SpaceTimeOptions } from './options.js';
 
 /* Things that last for a while: bars on a node's line, and partitions between the lines. */

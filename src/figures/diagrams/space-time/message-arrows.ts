@@ -6,11 +6,11 @@ import type { PlotlyPart } from '../../core/figure-types.js';
 import { escapeMarkup, truncate } from '../../core/format-text.js';
 import { findPointOnPath, type Point } from '../../core/geometry.js';
 import { INK, PAPER, type SeriesStyle, TRAITOR } from '../../core/theme.js';
+import { getTimeAxis, isExplored, type TimeAxis } from '../../core/time-axis.js';
 import { createLegendTrace, createPathTrace, createTrace, placeAtEnd } from '../../core/traces.js';
 import { describeMessage } from '../../narration/describe-value.js';
 import { omitSignatures } from '../../narration/message-labels.js';
 import { MAX_ARROWS } from '../label-placement.js';
-import { getTimeAxis, isExplored, type TimeAxis } from '../time-axis.js';
 import { formatStateChange } from './event-markers.js';
 import { listBorders } from './intervals.js';
 

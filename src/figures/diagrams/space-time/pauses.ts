@@ -1,6 +1,6 @@
 /* Shortens the long pauses of a run in time, which would squeeze its messages into a few pixels. */
 import { sum } from '../../../util/algorithms/collections.js';
-import { isExplored } from '../time-axis.js';
+import { isExplored } from '../../core/time-axis.js';
 import { computeMedianDelay } from './message-arrows.js';
 import type { TimeWindow } from './prepare-run.js';
 

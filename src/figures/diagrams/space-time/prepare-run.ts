@@ -11,8 +11,8 @@ import {
 import { ArgumentError } from '../../../util/arguments/errors.js';
 import { formatNumeral } from '../../core/format-text.js';
 import type { Point } from '../../core/geometry.js';
+import { isExplored } from '../../core/time-axis.js';
 import { findRounds, type Round } from '../../narration/rounds.js';
-import { isExplored } from '../time-axis.js';
 import type { Arrow } from './message-arrows.js';
 
 /** The part of a run between two times, in ms. */

@@ -1,10 +1,10 @@
+import { describeWorth, type WorthNote } from '../../gradebook/mark-worth.js';
+import { hasChangedFigureOrDependency, hasNewFigure } from '../../gradebook/marked-figures.js';
+import { isCovered, joinAnswerIds, selectChosen } from '../../gradebook/review.js';
 import type { Cells } from '../../settings/edit-overrides.js';
 import { DAYS_UNIT, formatAnswerId, POINTS_UNIT, parseAmount } from '../../settings/override-rows.js';
-import { describeWorth, type WorthNote } from '../mark-worth.js';
-import { hasChangedFigureOrDependency, hasNewFigure } from '../marked-figures.js';
 import { type DownloadedMark, getRevision } from '../marks-file.js';
 import type { FieldValues, MarkingItem, PageData } from '../page-data.js';
-import { isCovered, joinAnswerIds, selectChosen } from '../review.js';
 import { createId } from './overrides-file.js';
 import type { CourseStorage } from './storage.js';
 

@@ -2,7 +2,7 @@ import { decodeFile } from '../../../util/text/decode-text.js';
 import { editOverrides, listRowTargets, type OverrideEdit } from '../../settings/edit-overrides.js';
 import { findNotebookName } from '../../settings/notebook-names.js';
 import { addByteOrderMark, formatRowKey, unescapeFormula } from '../../settings/override-rows.js';
-import { isSimilarName } from '../../submissions/student-names.js';
+import { isSimilarName } from '../../text/student-names.js';
 import { type DownloadedMark, MARKS_EXTENSION, MARKS_FORMAT, type MarksFile } from '../marks-file.js';
 import type { KnownContents, PageData } from '../page-data.js';
 

@@ -1,4 +1,4 @@
-import { buildEnd } from '../../../../src/engines/results/end-state.js';
+import { buildEnd } from '../../../../src/engines/properties/end-state.js';
 import type { NodeEvent, Toss } from '../../../../src/model/event.js';
 import { type Local, localStep, UNSTARTED } from '../../../../src/model/step/local-step.js';
 import type { End, System } from '../../../../src/model/system.js';

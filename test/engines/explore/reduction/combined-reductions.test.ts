@@ -16,7 +16,7 @@ import { resolveFaults } from '../../../../dist/engines/state-space/fault-rules.
 import { Behaviour } from '../../../../dist/engines/state-space/local-transitions.js';
 // Worker threads run the built library: see workers/parallel-search.test.ts.
 import * as built from '../../../../dist/index.js';
-import { decisionsIn } from '../../../../src/engines/state-space/properties.js';
+import { decisionsIn } from '../../../../src/engines/properties/properties.js';
 import {
   always,
   consistency,

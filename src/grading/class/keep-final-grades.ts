@@ -1,0 +1,128 @@
+/**
+ * A final grade may have been returned, so it stays while its inputs are the same: the answer, the mark, its time, and the
+ * course's own checks, points and settings. The version of Quorumlab is no input.
+ */
+
+import {
+  awaitsMark,
+  formatAnswerKey,
+  type GradebookRow,
+  type GradeChange,
+  isFinal,
+  roundPoints,
+} from '../gradebook/gradebook.js';
+import { WRITTEN } from '../gradebook/review.js';
+import { type Basis, explainOpen, type RecordedGrade } from '../record/changed-grades.js';
+import { applyLatePenalty, type Deadlines } from '../settings/deadlines.js';
+import { computeShare, type GradeInputs } from './grade-inputs.node.js';
+
+export interface KeepingOptions {
+  readonly deadlines: Deadlines | null;
+  readonly inputs: GradeInputs;
+  /** Whether the teacher has asked for this version's grades. */
+  readonly regrade: boolean;
+  /** Opens a grade if an upload with a similar name may change it. */
+  readonly withholdDoubtful: (grade: GradebookRow) => GradebookRow;
+}
+
+/**
+ * Gives each grade its recorded points, if its inputs are the same.
+ *
+ * @returns the grades, and what this version would have changed
+ */
+export function keepFinalGrades(
+  computed: readonly GradebookRow[],
+  recorded: ReadonlyMap<string, RecordedGrade>,
+  options: KeepingOptions,
+): { readonly grades: GradebookRow[]; readonly kept: GradeChange[] } {
+  const { deadlines, inputs, regrade, withholdDoubtful } = options;
+  const kept: GradeChange[] = [];
+  const grades = computed.map((own) => {
+    const grade = withholdDoubtful(own);
+    const old = recorded.get(formatAnswerKey(grade));
+    if (old === undefined || old.points === null || old.isGone || old.isReopened) return grade;
+    if (isFinal(grade) && grade.points === old.points) return grade;
+    // `unmatched` stands for work that may be the student's, and that the final grade did not count.
+    if (own.unmatched || old.notebook !== grade.notebook) return grade;
+    const { basis, points } = old;
+    if (!(basis ? hasSameInputs(grade, points, basis, inputs) : mayHaveSameInputs(grade, points)))
+      return grade;
+    const restored = restoreGrade(own, points, basis, deadlines);
+    // A notebook without a deadline was due in the run that named it.
+    const wasNamed = grade.notDue && !deadlines?.due.has(grade.notebook) && points === 0;
+    if (wasNamed) return restored;
+    if (regrade) return grade;
+    const { student, notebook, id, assignment } = grade;
+    const after = isFinal(grade) ? grade.points : 'open';
+    kept.push({ student, notebook, id, assignment, before: points, after, cause: explain(grade, restored) });
+    return restored;
+  });
+  return { grades, kept };
+}
+
+/** An input that an earlier release did not record counts as the same, and is recorded from now on. */
+function hasSameInputs(grade: GradebookRow, points: number, old: Basis, inputs: GradeInputs): boolean {
+  const now = inputs.findBasis({ ...grade, late: old.late });
+  const isSame = (key: keyof Basis): boolean => old[key] === undefined || old[key] === now[key];
+  const isEquallyLate = !grade.notDue && !grade.unmatched && grade.late === old.late;
+  // A worksheet with another time may put the remembered one in doubt. A run without it says nothing new.
+  const isSameUpload = now.lastUpload === undefined || isSame('lastUpload');
+  const hasSameTime = isEquallyLate || (isSame('timing') && isSame('zone') && isSameUpload);
+  if (!hasSameTime || !(['share', 'of', 'course', 'decisions'] as const).every(isSame)) return false;
+  if (old.files === now.files) return true;
+  // A new file may repair what the answer needs, such as a deleted cell of the handout.
+  const isImproved = old.files !== undefined && grade.points > points;
+  const hasNewRow = old.decisions === undefined && inputs.hasNewRow(grade, old);
+  return (
+    !isImproved &&
+    !hasNewRow &&
+    old.answer === now.answer &&
+    old.mark === now.mark &&
+    inputs.hasSameDependencies(grade, old)
+  );
+}
+
+/** The first releases recorded only the points. Those stay, unless the student's work or the teacher's mark explains the change. */
+function mayHaveSameInputs(grade: GradebookRow, points: number): boolean {
+  const { verdict, review, ungraded, message } = grade;
+  if (awaitsMark(grade)) return points > 0 && !ungraded && message !== WRITTEN && !review?.earlier;
+  const isJudged = !['set by teacher', 'not started', 'missing', 'unreadable'].includes(verdict);
+  return grade.points === points || (isJudged && grade.points < points && !grade.pointsBeforePenalty);
+}
+
+/** The verdict stays only if it explains the recorded points. */
+function restoreGrade(
+  grade: GradebookRow,
+  points: number,
+  basis: Basis | undefined,
+  deadlines: Deadlines | null,
+): GradebookRow {
+  const { lateUnknown: _, notDue: __, ungraded: ___, pointsBeforePenalty, ...rest } = grade;
+  const late = basis?.late ?? grade.late ?? 0;
+  const restored = { ...rest, points, ...(deadlines && { late }) };
+  const addPenalty = (before: number) => before !== points && { pointsBeforePenalty: before };
+  const earned = pointsBeforePenalty ?? grade.points;
+  if (!awaitsMark(grade) && points === (deadlines ? applyLatePenalty(deadlines, late, earned) : earned))
+    return { ...restored, ...addPenalty(earned) };
+
+  const { html, mistake, suggestion, retry, review, ...plain } = restored;
+  const share = computeShare(deadlines, late) || 100;
+  const today = awaitsMark(grade)
+    ? 'leave it to your teacher'
+    : `give it ${earned} of ${grade.of}${grade.message === '' ? '' : ', with this feedback'}`;
+  return {
+    ...plain,
+    ...addPenalty(Math.min(grade.of, roundPoints((100 * points) / share))),
+    ...((review?.mark ?? review?.rubric) && { review }),
+    verdict: 'kept',
+    message:
+      `This grade was final, and stays. If the answer were new, the grader would now ${today}. ${awaitsMark(grade) ? '' : grade.message}`.trim(),
+  };
+}
+
+function explain(grade: GradebookRow, restored: GradebookRow): string {
+  if (!isFinal(grade)) return explainOpen(grade);
+  return restored.verdict === 'kept'
+    ? `The verdict would be '${grade.verdict}'. ${grade.message}`.trim()
+    : `The days late would be ${grade.late ?? 0} instead of ${restored.late}.`;
+}
