@@ -117,3 +117,9 @@ test('the diagram of docs/architecture.md shows the layers, from the top down', 
   const shown = [...page.matchAll(/^[ │]*│ {3}([\w-]+) /gm)].map(([, layer]) => layer);
   expect(shown).toEqual(names.toReversed());
 });
+
+test('docs/architecture.md shows the folders of the engines, from the top down', () => {
+  const page = readFileSync(join(src, '..', 'docs', 'architecture.md'), 'utf8');
+  const [, picture = ''] = /## The folders of the engines.*?```(.*?)```/s.exec(page) ?? [];
+  expect(picture.match(/^[\w-]+/gm)).toEqual(FOLDERS.engines?.toReversed());
+});

@@ -1,3 +1,5 @@
+/* What `compare`, `sweep` and `tolerance` take: a protocol, and a grid of parameters with which to build its systems. */
+
 import type { System } from '../../model/system.js';
 import { NODE_FAULTS } from '../built-ins/default-size.js';
 

@@ -49,9 +49,9 @@ export const TIMINGS = ['synchronous', 'partial', 'asynchronous'] as const;
 /**
  * What the traitors that a search chooses may send:
  *
- * - 'well-typed': any message with the fields and types of a loyal one, as `timed/message-types.ts` defines them.
+ * - 'well-typed': any message with the fields and types of a loyal one, as `fuzz/timed/message-types.ts` defines them.
  * - 'malformed': any message.
- * - 'recombined': only what `timed/mutator.ts` makes from loyal messages. Grades depend on exactly these lies.
+ * - 'recombined': only what `fuzz/timed/mutator.ts` makes from loyal messages. Grades depend on exactly these lies.
  */
 export type Lies = 'well-typed' | 'malformed' | 'recombined';
 

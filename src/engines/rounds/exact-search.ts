@@ -2,7 +2,7 @@
  * The exact search for a protocol that `inRounds` has made. It tries every list of inputs with every lie, crash or loss, and so
  * either proves the properties for one size or finds an attack. Read the folder in this order:
  *
- * - `round-model.ts` says when the search applies, and against which faults.
+ * - `question/round-model.ts` says when the search applies, and against which faults.
  * - `node-states.ts` takes one node through one round, `crashed-states.ts` lets it crash, and `reachable-worlds.ts` takes all nodes
  *   through all rounds.
  * - `judge-worlds.ts` evaluates the properties, `node-watcher.ts` records what they read, and `end-table.ts` where they hold.

@@ -1,3 +1,5 @@
+/* The settings of trials and of the search for the worst case. They are the options of `compare`; `tolerance` uses their defaults. */
+
 import type { Value } from '../../model/values/value.js';
 import { checkConfidence } from '../../stats/confidence-interval.js';
 import {
@@ -90,6 +92,9 @@ export const OPTION_NAMES = [
 
 export const DEFAULT_PLANS = 96;
 
+/** The default of `limits.steps`, in `compare` and in `tolerance`. */
+export const DEFAULT_STEPS_PER_SIZE = 250_000;
+
 export const STRATEGIES = ['strongest', 'silent', 'random', 'crash'] as const;
 export type Strategy = (typeof STRATEGIES)[number];
 
@@ -117,5 +122,3 @@ export function resolveSettings(options: CompareOptions): Settings {
     values: checkValues('compare()', options.values),
   };
 }
-
-export const DEFAULT_STEPS_PER_SIZE = 250_000;

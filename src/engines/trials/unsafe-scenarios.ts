@@ -1,4 +1,4 @@
-/* Remembers the scenarios in which a search has met an unsafe run, so that `search/worst-harm.ts` can start from them. */
+/* Remembers the scenarios in which a search has met an unsafe run, so that `worst-case/worst-harm.ts` can start from them. */
 import { deepEqual } from '../../model/values/value.js';
 import { omitEmptyScript, type Scenario } from './scenario.js';
 
