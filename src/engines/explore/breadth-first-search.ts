@@ -1,3 +1,16 @@
+/*
+ * The main search of the model checker. `explore.ts` advances it a chunk of states at a time, and it checks the
+ * `always` and `sometimes` properties on the new ones. Level `d` holds the states at distance `d` from the initial
+ * state, and to *expand* a state is to add its successors. A state consists of each node's *local state*, the
+ * *pending events* (messages in flight and running timers), and the *budgets* of faults that may still happen. A
+ * `Behaviour` (`../state-space/local-transitions.ts`) numbers the local states and events, and caches the steps.
+ *
+ * States are numbered in order of discovery, so the search needs no queue. If the initial state leads to two others,
+ * and these to three more, then `levels` is [0, 1, 3] and `levelEnd` is 6 while those three are expanded.
+ *
+ * States are packed into bit fields, one per message, unless the protocol has too many different messages. If that
+ * turns out during the search, it restarts with sparse states, which is about as fast as converting the packed ones.
+ */
 import type { Predicate, Property } from '../properties/properties.js';
 import type { FaultRules } from '../state-space/fault-rules.js';
 import type { Behaviour } from '../state-space/local-transitions.js';
@@ -19,12 +32,6 @@ export interface FoundState {
   readonly depth: number;
 }
 
-/**
- * A level-by-level breadth-first search. Level `d` holds the states at distance `d` from the initial state.
- *
- * States are packed into bit fields, one per message, unless the protocol has too many different messages. If that turns
- * out during the search, it restarts with sparse states, which is about as fast as converting the packed ones.
- */
 export class BreadthFirstSearch {
   readonly behaviour: Behaviour;
   /** By property name. */

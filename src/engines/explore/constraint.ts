@@ -1,3 +1,8 @@
+/*
+ * The options `within` and `limits.copies` of `explore`, which let it search a finite part of an unbounded protocol.
+ * `explore.ts` validates them here. The main search and the search for liveness test them on their own forms of a
+ * state, so the test in this file serves only `state-graph.ts`.
+ */
 import { checkFunction, checkInteger } from '../../util/arguments/argument-checks.js';
 import type { Predicate, Property } from '../properties/properties.js';
 import type { Behaviour } from '../state-space/local-transitions.js';

@@ -1,3 +1,12 @@
+/*
+ * Checks the `eventually` and `atEnd` properties. After its main search, `explore` calls `findLasso` once for each of
+ * them, which searches the states again, because the main search keeps no transitions. A counterexample is a *lasso*: a
+ * path from the initial state, followed by a cycle that repeats for ever, or by nothing if the run ends there. A cycle
+ * must be *weakly fair*: an event that is enabled in all of its states must happen on it.
+ *
+ * For example, a node that resends a request whenever its timer fires may never get an answer if `faults.lose` is
+ * 'any'. The cycle "the timer fires, the request is lost" is fair, because the request is not always in flight.
+ */
 import { checkHeapCanGrow } from '../../util/resources/address-space.js';
 import type { Predicate, Property } from '../properties/properties.js';
 import { type FairEdge, findFairCycle } from '../state-space/fair-cycles.js';

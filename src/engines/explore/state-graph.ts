@@ -1,3 +1,8 @@
+/*
+ * Supplies the states and transitions that the figure `stateGraph` draws. A search keeps no transitions and frees its
+ * states when it ends, so `explore` only records its inputs here, and the figure has the search repeated on plain
+ * objects.
+ */
 import type { Local } from '../../model/step/local-step.js';
 import type { System } from '../../model/system.js';
 import type { Value } from '../../model/values/value.js';

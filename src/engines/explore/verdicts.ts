@@ -1,3 +1,8 @@
+/*
+ * The last stage of `explore`: turns what the searches found into a `Verdict` for each property. A *witness* is a state
+ * that violates an `always` property or satisfies a `sometimes` property. The path to it is recovered as a list of
+ * moves, which `replay` turns into the run that the user sees.
+ */
 import type { System } from '../../model/system.js';
 import type { Property } from '../properties/properties.js';
 import { violatedProperties } from '../results/result-provenance.js';

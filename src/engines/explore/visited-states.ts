@@ -1,3 +1,9 @@
+/*
+ * The interface between `breadth-first-search.ts`, which also defines the terms, and the two ways to store its states
+ * and compute their successors: `packed-states/` and `sparse-states/`. Properties see only the nodes' local states, and
+ * many states differ only in what is in flight, so both skip a combination of local states that the properties have
+ * already seen.
+ */
 import type { FaultRules } from '../state-space/fault-rules.js';
 import type { Behaviour } from '../state-space/local-transitions.js';
 import type { GlobalState } from '../state-space/successors.js';

@@ -1,3 +1,11 @@
+/*
+ * `observed` (`instrument-system.ts`) merges all clients of a system into one node. This file hides that from the other
+ * nodes, the *servers*, by translating the addresses and types of their messages.
+ *
+ * For example, with the clients 0 and 1 and the server 2, `places` is [0, 0, 1]. When the server's handler sends
+ * `Value` to node 1, the engine sees `Value to node 1` go to node 0. When `Read from node 1` arrives, the server's
+ * handler for `Read` is called with the sender 1.
+ */
 import type { Action } from '../../model/actions.js';
 import { mergeNeeds } from '../../model/network-requirements.js';
 import { type AnyRole, normalizeStep, type Step, wrapRecover } from '../../model/role.js';

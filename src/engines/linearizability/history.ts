@@ -1,3 +1,8 @@
+/*
+ * A *history* lists the operations that clients have called, with their answers and the times of both. It is the input
+ * of the linearizability checker (`linearize.ts`). This file extracts one from a run, and validates and sorts one
+ * before each search.
+ */
 import { type Call, isAnswered } from '../../model/sequential-object.js';
 import type { AnyState } from '../../model/system.js';
 import { checkPlainValue, type Value } from '../../model/values/value.js';

@@ -1,3 +1,12 @@
+/*
+ * Checks a history for `linearize.ts` if its object has independent keys (`per-key.ts`). It first finds an order for
+ * the calls of each key (`order-search.ts`), and then merges these orders into one.
+ *
+ * The merge can fail only if timestamps tie. For example, let x and y be registers that hold 0. Within one ms, node 0
+ * writes 1 to x and then reads 0 from y, while node 1 writes 1 to y and then reads 0 from x. Each key has an order,
+ * with the read first. But each node wrote before it read, so the four calls form a cycle, and the history is not
+ * linearizable.
+ */
 import { groupBy } from '../../util/algorithms/collections.js';
 import { precedesInTie, type TimedCall } from './history.js';
 import type { Constraint, OrderSearch } from './order-search.js';

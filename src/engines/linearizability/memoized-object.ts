@@ -1,3 +1,8 @@
+/*
+ * Wraps the user's sequential object for `order-search.ts`, which tries the same operation in the same state many
+ * times. States are interned as numbers, and transitions are memoized. An `operation` is an index into the list of
+ * calls, and equal operations have the same *kind*: two reads of a register are one kind, whatever they answered.
+ */
 import type { SequentialObject } from '../../model/sequential-object.js';
 import { canonicalJson, checkPlainValue, type Value } from '../../model/values/value.js';
 import { checkFunction, formatValue } from '../../util/arguments/argument-checks.js';
@@ -17,7 +22,6 @@ interface Transition {
   readonly answer: string;
 }
 
-/** A sequential object whose states are interned as numbers and whose transitions are memoized. */
 export class MemoizedObject {
   readonly first: number;
   private readonly object: SequentialObject;

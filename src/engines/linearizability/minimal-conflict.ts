@@ -1,3 +1,8 @@
+/*
+ * Explains why a history is not linearizable, for the public `conflictIn` and for the timeline figure. It runs the
+ * checker of `linearize.ts` again and again on copies of the history in which only some operations keep their times and
+ * answers, until it has a set of which none can be spared.
+ */
 import type { SequentialObject } from '../../model/sequential-object.js';
 import type { TimedCall } from './history.js';
 import { decideHistory, findLinearization, type LinearizeOptions } from './linearize.js';

@@ -1,3 +1,17 @@
+/*
+ * The core of the linearizability checker: searches for a valid order of the calls of one object or one key, for
+ * `linearize.ts` and `interleave-keys.ts`. It extends a *prefix* of the order by one operation at a time. That must be
+ * one whose predecessors in time are all in the prefix, and to which the object gives the recorded answer.
+ *
+ * The search is depth first. It defers *pending* operations, which have no answer, until all else fails, so the order
+ * contains no unnecessary ones. Among prefixes with the same answered operations and the same state, one that uses a
+ * subset of another's pending operations dominates it. For example, if a history begins with overlapping writes of 1, 2
+ * and 3, the prefixes 1, 2, 3 and 2, 1, 3 both leave a register at 3, so only one is continued.
+ *
+ * A read can be taken as soon as its answer fits, without trying other orders. The object does not say which operations
+ * are reads, so the search assumes it of those that it has never seen change a state, and checks that before it
+ * concludes that there is no order.
+ */
 import { precedesInTie, type TimedCall } from './history.js';
 import type { MemoizedObject } from './memoized-object.js';
 import type { SearchBudget } from './search-budget.js';
@@ -20,17 +34,6 @@ const SEEN_BYTES = 320;
 const estimateBytes = ({ beyond, pending }: Prefix): number =>
   PREFIX_BYTES + 12 * (beyond.length + pending.length);
 
-/**
- * Searches for a linearization of the calls of one object.
- *
- * The search is depth first. It defers pending operations until all else fails, so the order contains no unnecessary
- * ones. Among prefixes with the same answered operations and the same state, one that uses a subset of another's pending
- * operations dominates it.
- *
- * A read can be taken as soon as its answer fits, without trying other orders. The object does not say which operations
- * are reads, so the search assumes it of those that it has never seen change a state, and checks that before it concludes
- * that there is no order.
- */
 export class OrderSearch {
   /** Answered operations have the indices below `answered`, in call order. Pending ones follow. */
   private readonly calls: readonly AnyCall[];

@@ -1,3 +1,7 @@
+/*
+ * The public `perKey`. Its result is an ordinary sequential object that also carries its parts, by which `linearize.ts`
+ * knows to check each key separately (`interleave-keys.ts`).
+ */
 import { checkSequentialObject, type SequentialObject } from '../../model/sequential-object.js';
 import { canonicalJson, checkPlainValue, type Value } from '../../model/values/value.js';
 import { checkFunction, formatValue } from '../../util/arguments/argument-checks.js';

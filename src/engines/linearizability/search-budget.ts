@@ -1,3 +1,8 @@
+/*
+ * Checking linearizability can take exponential time and memory, so `linearize.ts` gives each search a budget.
+ * `memoized-object.ts` charges a *step* for each operation that it applies, and both it and `order-search.ts` charge
+ * for the bytes that they keep.
+ */
 import { ArgumentError } from '../../util/arguments/errors.js';
 import { MB, measureFreeAddressSpace } from '../../util/resources/address-space.js';
 

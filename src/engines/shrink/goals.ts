@@ -1,3 +1,8 @@
+/*
+ * Tells the shrinker (`shrink.ts`) which failure to preserve while it shortens a run: a state that violates or
+ * satisfies a property, or an error. A *witness* is a run that shows it. Other searches also use `isUserError`, to tell
+ * a mistake in the user's code from a bug in the library.
+ */
 import { ArgumentError, ProtocolError } from '../../util/arguments/errors.js';
 import { evaluatePredicate, type Property } from '../properties/properties.js';
 import type { Execution } from '../state-space/execution.js';

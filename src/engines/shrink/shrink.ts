@@ -1,3 +1,14 @@
+/*
+ * Shortens the counterexamples of `fuzz`, `minimize` and the Paxos lab. A *trace* is the list of a run's *moves*, such
+ * as to deliver a message, fire a timer or crash a node (`../state-space/execution.ts`). Each candidate is executed
+ * from the start, and is kept only if it still reaches the *goal* (`goals.ts`). Moves that have become impossible are
+ * skipped, so deleting the delivery of a request also deletes the delivery of its reply.
+ *
+ * The shrinker first deletes moves (ddmin: A. Zeller and R. Hildebrandt, "Simplifying and isolating failure-inducing
+ * input", 2002). The shortest run is often not a subsequence of the given one, so a local search then reorders,
+ * replaces and inserts moves. It adds no faults, and its effort is counted in steps, so results are the same
+ * everywhere.
+ */
 import { isPossibleFace, type Toss } from '../../model/event.js';
 import { deepEqual } from '../../model/values/value.js';
 import { runMuted } from '../../util/side-effects/mute-console.js';
@@ -19,12 +30,6 @@ const MAX_DELETION_STEPS = 1_000_000;
 const PATIENCE_PER_MOVE = 3_000;
 const MAX_SEARCH_STEPS = 400_000;
 
-/**
- * Shortens traces that reach a goal. It first deletes moves (ddmin: A. Zeller and R. Hildebrandt, "Simplifying and
- * isolating failure-inducing input", 2002). The shortest run is often not a subsequence of the given one, so a local search
- * then reorders, replaces and inserts moves. It adds no faults, and its effort is counted in steps, so results are the
- * same everywhere.
- */
 export class Shrinker {
   /** The error of the last trace that reached the goal by raising one. */
   lastError: UserError | null = null;

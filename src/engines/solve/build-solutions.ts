@@ -1,3 +1,12 @@
+/*
+ * The last stage of `solve`: turns the probabilities of the final states into a `Solution` for each outcome, and the
+ * expected frequencies of the steps into one for each count (`event-counts.ts`). An outcome's probability is the sum
+ * over the final states in which it holds. With symmetry, one state stands for several, and contributes the *share* of
+ * them that have the outcome (`symmetry/outcome-fractions.ts`).
+ *
+ * If a limit has cut runs off, the result is a pair of bounds. For example, if the finished runs give an outcome the
+ * probability 1 − p, and the unfinished ones have the probability p², the bounds are 1 − p and 1 − p + p².
+ */
 import type { Local } from '../../model/step/local-step.js';
 import type { End, System } from '../../model/system.js';
 import { buildEnd, callPredicate, evaluateOutcomes } from '../properties/end-state.js';

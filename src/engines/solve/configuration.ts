@@ -1,3 +1,11 @@
+/*
+ * The state that `solve` moves through, and the operations on its queue of events, which `transitions.ts` uses to
+ * compute successors. Local states and events appear as the numbers that `../simulate/step-cache.ts` has given them.
+ *
+ * For example, let the only pending event, at 10 ms, make a node set a timer of 5 ms and then send a message with a
+ * delay of 1 ms. Afterwards `items` is [message, timer] and `dues` is [11, 15]. If the node also tosses a coin, the
+ * toss is *immediate*: it goes to the front, with the due time 10, and `urgent` is 1.
+ */
 import { addTime, isExactTime } from '../../model/time.js';
 import type { StepCache } from '../simulate/step-cache.js';
 import { chargeWork } from './work-limit.js';

@@ -1,3 +1,4 @@
+/* The errors that tell `solve.ts` whether to try again without symmetry reduction. */
 import { ArgumentError } from '../../util/arguments/errors.js';
 
 /** Thrown when a system cannot be solved, so that retrying without symmetry reduction is pointless. */

@@ -1,3 +1,9 @@
+/*
+ * The option `counts` of `solve`, which asks for expected totals such as the number of messages sent. A *step* is a
+ * node's reaction to one event in one local state, by its number in the step cache. This file computes what each step
+ * adds to each count, and `build-solutions.ts` multiplies that by how often the step is expected to happen. The checks
+ * in `symmetry/` also compare these amounts.
+ */
 import { handlerName, type NodeEvent } from '../../model/event.js';
 import { type HandlerCall, type Local, localStep } from '../../model/step/local-step.js';
 import type { System } from '../../model/system.js';

@@ -1,3 +1,12 @@
+/*
+ * The main loop of `solve`. It keeps the configurations (`configuration.ts`) that runs have reached, each with its
+ * probability, or *weight*. It takes the earliest, and divides its weight among its successors (`transitions.ts`). A
+ * configuration without pending events is final. A *draw* is an event with several successors.
+ *
+ * Equal configurations are merged, which is why the solver need not list every run. For example, send a message twice,
+ * with the loss rate p, to a node that only notes that it has heard it. The four runs end in two final states, with the
+ * weights 1 − p² and p².
+ */
 import { checkHeapCanGrow } from '../../util/resources/address-space.js';
 import { add, evaluate, multiply, ONE, type Polynomial, ZERO } from './algebra/polynomial.js';
 import { type RationalFunction, ratioOf } from './algebra/rational-function.js';

@@ -1,3 +1,8 @@
+/*
+ * The formulas that `solve` returns. `build-solutions.ts` has each rational function (`algebra/`) wrapped here as a
+ * *curve*, which a user can evaluate, differentiate, print as LaTeX or intersect with another. The *unknowns* are its
+ * variables (`unknowns.ts`).
+ */
 import {
   checkChoice,
   checkNumber,

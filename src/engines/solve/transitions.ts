@@ -1,3 +1,13 @@
+/*
+ * The successor function of `solve`, for `propagate-probabilities.ts` and `markov-chain/build-chain.ts`. It takes the
+ * first pending event of a configuration (`configuration.ts`), and returns each possible result with its probability.
+ * Events and their order are those of `run` with constant delays. A *step* is a node's reaction to one event in one
+ * local state, which `../simulate/step-cache.ts` computes once and numbers.
+ *
+ * Losses and random crashes are decided when the event is due, not when it is scheduled. Branching late keeps the
+ * number of configurations small. For example, a broadcast to three nodes has one successor instead of eight. Each of
+ * its messages branches later, into a loss with probability p and a delivery with probability 1 − p.
+ */
 import type { NodeEvent } from '../../model/event.js';
 import type { Network } from '../../model/network.js';
 import { localStep } from '../../model/step/local-step.js';
@@ -28,12 +38,6 @@ export interface Branch extends Chance<Configuration> {
   readonly step: number | null;
 }
 
-/**
- * The successor function of the solver. Events and their order are those of `run` with constant delays.
- *
- * Losses and random crashes are decided when the event is due, not when it is scheduled. Branching late keeps the
- * number of configurations small.
- */
 export class Transitions {
   readonly tables: StepCache;
   /** For each cached step, its event and the local state it starts from. */

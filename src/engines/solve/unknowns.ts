@@ -1,3 +1,9 @@
+/*
+ * An *unknown* is a probability of a system that `solve` keeps as a variable. This file resolves the option `unknowns`
+ * before the solver starts, and then gives `transitions.ts` each probability as a polynomial. For example, with
+ * `unknowns: ['loss']`, a loss rate of 0.2 becomes the variable p, while a crash with `chance: 0.1` becomes the
+ * constant 1/10. A *flip* is a toss of a coin that shows 1 with a given probability.
+ */
 import type { Crash } from '../../model/faults.js';
 import { rejectUnmetNeed } from '../../model/network-requirements.js';
 import type { Parameters, System } from '../../model/system.js';

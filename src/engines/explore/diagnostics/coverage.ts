@@ -1,3 +1,7 @@
+/*
+ * Computes the `coverage` of a result of `explore` or `fuzz`, after the search, from the `Activity` that has recorded
+ * its handler calls. `vacuity.ts` bases some of its warnings on it.
+ */
 import { handlerName } from '../../../model/event.js';
 import type { AnyRole } from '../../../model/role.js';
 import type { System } from '../../../model/system.js';

@@ -1,3 +1,11 @@
+/*
+ * Spot-checks that a user's *predicate*, which is a property or the constraint `within`, is a pure function of the
+ * state. `explore` and `fuzz` search with a wrapper that records some of its calls, and repeat those afterwards.
+ *
+ * Comparing answers is not enough: a predicate that has latched onto "true" repeats it for ever. But a pure function
+ * also reads the same fields of the same state each time. For example, `({ nodes }) => (seen ||= nodes[0].crashed)`
+ * reads `crashed` at first, and no longer does once the outer variable `seen` is true.
+ */
 import type { End, System } from '../../../model/system.js';
 import { ArgumentError } from '../../../util/arguments/errors.js';
 import { runMuted } from '../../../util/side-effects/mute-console.js';
@@ -25,10 +33,6 @@ const ADVICE =
   'It must be a pure function of the state, because explore visits the states of many runs in turn. Keep ' +
   "the history in a node's state instead.";
 
-/**
- * Spot-checks that a property or a constraint is a pure function of the state. Comparing answers is not enough: a predicate
- * that has latched onto "true" repeats it for ever. But a pure function also reads the same fields of the same state each time.
- */
 export class PurityMonitor<Given extends Predicate = Predicate> {
   readonly predicate: Given;
   /** The wrapper that the search evaluates in place of the predicate. */

@@ -1,3 +1,9 @@
+/*
+ * A property holds *vacuously* if the search never tested it, as when no two nodes disagree because none ever decides.
+ * After a search, `explore` and `fuzz` look here for the usual causes, and put them into the result's `warning`:
+ * nothing happens after the start, a message has no handler, a fault cannot occur, or an `eventually` property is true
+ * from the beginning.
+ */
 import type { System } from '../../../model/system.js';
 import type { Value } from '../../../model/values/value.js';
 import { distinct } from '../../../util/algorithms/collections.js';

@@ -1,3 +1,17 @@
+/*
+ * Decides where each part of a state lies in the bits of a packed state, and converts states from one layout to
+ * another. `packed-states.ts` creates a layout when the search begins, and a wider one after each overflow.
+ *
+ * For example, take two nodes with fields of 2 and 3 bits, a budget of one crash, and two messages with counters of 1
+ * and 2 bits. If the nodes are in their local states 1 and 5, none has crashed, and one copy of message 1 is in flight,
+ * the state is:
+ *
+ *   bits    8-7        6          5        4-2     1-0
+ *   field   message 1  message 0  crashes  node 1  node 0
+ *   value   01         0          1        101     01
+ *
+ * "The loop" is the search loop in `../wasm/`. Strips serve symmetry reduction: see `../symmetry/node-slots.ts`.
+ */
 import type { Slots } from '../symmetry/node-slots.js';
 
 /** A bit field in the words of a packed state. */

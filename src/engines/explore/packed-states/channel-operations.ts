@@ -1,3 +1,13 @@
+/*
+ * FIFO channels in packed states. A channel's field holds its *content*: the number that `Channels`
+ * (`../../state-space/local-transitions.ts`) has given to its sequence of messages. The WebAssembly loop cannot look
+ * inside a content, so `transition-tables.ts` has the operations on channels numbered here. The loop calls them by
+ * number, and caches their results.
+ *
+ * An operation maps a content to a number: the head's offset in its receiver's rows, the content without its head, the
+ * content with messages appended, or the address of a list of contents, one per loss or duplication. For example, if
+ * [a] is content 1 and [a, b] is content 2, then the operation "append b" maps 1 to 2.
+ */
 import { groupBy } from '../../../util/algorithms/collections.js';
 import type { Channels } from '../../state-space/local-transitions.js';
 import type { Field, Layout } from './bit-layout.js';
@@ -16,11 +26,6 @@ interface Tables {
 /** Signals an overflow where 0 is a valid result. */
 const NONE = -1;
 
-/**
- * Numbers the operations on FIFO channels for the WebAssembly loop, which caches their results. An operation maps a
- * content to a number: the head's offset in its receiver's rows, the content without its head, the content with
- * messages appended, or the address of a list of contents, one per loss or duplication.
- */
 export class ChannelOperations {
   /** The address of each channel's descriptor. */
   readonly at: number[] = [];

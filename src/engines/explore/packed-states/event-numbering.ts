@@ -1,3 +1,11 @@
+/*
+ * Numbers most local states and events before the search, by seeded random walks through the protocol.
+ * `BreadthFirstSearch` calls it first, because the `Behaviour` numbers them only as it meets them, and a packed state
+ * needs room for each. The search then rarely outgrows its first layout (`bit-layout.ts`).
+ *
+ * The numbers also decide the order of successors, and thus which of several shortest counterexamples is reported, so
+ * any change to the walks changes released results.
+ */
 import { ProtocolError } from '../../../util/arguments/errors.js';
 import {
   type Behaviour,
@@ -15,13 +23,7 @@ const MAX_SIZE = 2000;
 /** The walks stop after this many in a row find nothing new. */
 const MAX_IDLE_WALKS = 20;
 
-/**
- * Numbers most local states and events before the search, by seeded random walks. The search then rarely outgrows its
- * first layout. The numbers also decide the order of successors, and thus which of several shortest counterexamples is
- * reported, so any change to the walks changes released results.
- *
- * A handler's error only ends the walks: the search reaches it by a shortest path, which makes a better message.
- */
+/** A handler's error only ends the walks: the search reaches it by a shortest path, which makes a better message. */
 export function numberEventsByWalks(behaviour: Behaviour, loses: boolean): void {
   let seed = 1;
   const randomInt = (n: number): number => {

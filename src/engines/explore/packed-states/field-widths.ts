@@ -1,3 +1,11 @@
+/*
+ * Chooses how many bits each field of a packed state gets (`bit-layout.ts`). The search discovers local states and
+ * messages as it goes, so a value may not fit its field, or a message may have none. After such an *overflow*,
+ * `packed-states.ts` gets wider fields from here and repacks all states.
+ *
+ * For example, a node's field of 2 bits holds its local states 1 to 3. When state 4 appears, the field gets 4 bits,
+ * although 3 would do for now.
+ */
 import { type Behaviour, isMessage } from '../../state-space/local-transitions.js';
 import { bitsFor, type Field, type Layout, type Widths, WORD } from './bit-layout.js';
 

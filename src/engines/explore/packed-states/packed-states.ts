@@ -1,3 +1,14 @@
+/*
+ * The usual way in which `explore` stores its visited states: as bit fields, which a WebAssembly loop (`../wasm/`)
+ * expands. A state has a field for each node's local state, for each budget of faults, and for the number of copies of
+ * each pending event (`../breadth-first-search.ts` defines these terms). A FIFO channel has one field for all its
+ * messages.
+ *
+ * The class here coordinates the rest of the folder. `bit-layout.ts` places the fields, `transition-tables.ts` tells
+ * the loop what each event does to them, and `state-store.ts` holds the states. When a field overflows, the loop stops,
+ * and all states are copied to a new store with wider fields (`field-widths.ts`). If they get too large, the search
+ * restarts with `../sparse-states/`.
+ */
 import { type Behaviour, isMessage, type PendingEvent } from '../../state-space/local-transitions.js';
 import type { GlobalState } from '../../state-space/successors.js';
 import { createPackedCanonicaliser, createSymmetricLayout } from '../symmetry/packed-canonical-form.js';
@@ -18,7 +29,6 @@ import { StateStore } from './state-store.js';
 /** A search whose packed states grow beyond this size is faster with sparse ones. */
 const MAX_BYTES = 128;
 
-/** Visited states as bit fields, which the WebAssembly loop expands. The fields are widened when they overflow. */
 export class PackedStates implements VisitedStates {
   /** With more different messages and timers, sparse states are smaller and faster. Tests change it. */
   static maxEvents = 512;

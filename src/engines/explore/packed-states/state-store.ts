@@ -1,3 +1,11 @@
+/*
+ * The exact set of visited states, in order of discovery, for one layout of their bits. `packed-states.ts` replaces the
+ * store whenever it widens a field. The WebAssembly loop (`../wasm/`) collects successors in a buffer and looks them up
+ * in batches, so the count of states is final only after `settle`.
+ *
+ * A WebAssembly memory holds at most 4 GiB, so the store opens another, a *segment*, when one is full. The loop runs in
+ * the last segment, and looks up new states in the earlier ones.
+ */
 import type { PackedCanonicaliser } from '../symmetry/packed-canonical-form.js';
 import type { SearchProblem } from '../visited-states.js';
 import { createRepacker, type Layout } from './bit-layout.js';
@@ -12,11 +20,6 @@ interface Segment {
   readonly wasm: WasmInstance;
 }
 
-/**
- * The exact set of visited states, in order of discovery. A WebAssembly memory holds at most 4 GiB, so the store
- * opens another segment when one is full. The loop runs in the last segment, and looks up new states in the earlier
- * ones.
- */
 export class StateStore {
   private readonly problem: SearchProblem;
   private readonly layout: Layout;

@@ -1,3 +1,16 @@
+/*
+ * Writes the lookup tables through which the WebAssembly loop (`../wasm/`) runs a protocol without calling its
+ * handlers. `state-store.ts` and a parallel search create them for each memory. `../wasm/table-layout.ts` describes
+ * their bytes.
+ *
+ * There is a *row* per local state of each node, with an *entry* per event. An entry is computed on first use: the loop
+ * calls `fill`, which asks the `Behaviour` for the handler's result. It points to *steps*, one for each outcome of the
+ * handler's tosses, which are deltas to add to a packed state.
+ *
+ * For example, in the layout shown in `bit-layout.ts`, node 1's field begins at bit 2 and message 1's at bit 7. If an
+ * event takes node 1 from local state 5 to 6 and sends message 1, the delta is (1 << 2) + (1 << 7). The loop itself
+ * removes the event that it delivers.
+ */
 import type { Local } from '../../../model/step/local-step.js';
 import { isReserved } from '../../state-space/fault-rules.js';
 import {
@@ -44,10 +57,6 @@ const NODE_EVENTS = [RECOVER, CRASH, START];
 
 const CHECK_MODES = { nothing: CHECK_NOTHING, decisions: CHECK_DECISIONS, all: CHECK_ALL };
 
-/**
- * The lookup tables of the WebAssembly loop: a row per local state of each node, with an entry per event. An entry is
- * computed on first use. It points to steps, which are deltas to add to a packed state.
- */
 export class TransitionTables {
   readonly wasm: WasmInstance;
   /** Why the loop had to stop: an overflow, or a handler's error. */

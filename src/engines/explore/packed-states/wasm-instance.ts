@@ -1,3 +1,11 @@
+/*
+ * The JavaScript side of the search loop, which computes and stores the successors of packed states: the functions that
+ * each side offers the other, and access to the loop's memory. Each segment of a `StateStore` and each thread of a
+ * parallel search has an instance.
+ *
+ * The loop is compiled ahead of time from `../wasm/`. Its memory holds the transition tables (`transition-tables.ts`),
+ * then the visited states, then their hash index.
+ */
 import {
   AddressSpaceError,
   hasAddressLimit,
@@ -6,11 +14,6 @@ import {
 } from '../../../util/resources/address-space.js';
 import type { Layout } from './bit-layout.js';
 import { loadModule } from './wasm-loader.js';
-
-/*
- * The search loop is compiled ahead of time from `../wasm/`. Its memory holds the transition tables, then the visited
- * states, then their hash index.
- */
 
 /** The loop's imports. */
 export interface HostCalls {

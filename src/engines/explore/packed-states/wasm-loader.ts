@@ -1,3 +1,7 @@
+/*
+ * Picks and compiles a WebAssembly module for `wasm-instance.ts`. The modules in `modules/` are all built from
+ * `../wasm/` by `scripts/wasm/build.mjs`.
+ */
 import { INLINE_WASM } from './modules/inline-wasm.js';
 
 const { Module } = (globalThis as unknown as { WebAssembly: { Module: new (bytes: Uint8Array) => object } })

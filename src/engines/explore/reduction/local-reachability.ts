@@ -1,3 +1,13 @@
+/*
+ * Computes the *closure*: an over-approximation of what each node can do, assuming that any message that some node can
+ * send may arrive at any time, any number of times. It contains every reachable local state, so whatever holds in all
+ * of its states holds in every run. `plan-reductions.ts` computes it before a search, for the analyses in
+ * `dead-events.ts` and `partial-order.ts`. The games' hints use it too.
+ *
+ * For example, a node that keeps the set of the two peers that have voted has four such sets in the closure. A node
+ * that increments a counter for each vote has infinitely many states there, even if each peer votes only once, so the
+ * computation gives up.
+ */
 import type { System } from '../../../model/system.js';
 import { ArgumentError, ProtocolError } from '../../../util/arguments/errors.js';
 import { formatCount } from '../../../util/text/format-text.js';
@@ -21,10 +31,7 @@ import { listByzantineMessages } from '../../state-space/successors.js';
 export type StepResult = readonly LocalTransition[] | null | 'breaks';
 
 /**
- * An over-approximation of what each node can do, assuming that any message may arrive at any time, any number of
- * times. It contains every reachable local state, so whatever holds in all of its states holds in every run.
- *
- * It has its own Behaviour, and so its own numbering, so that the search spends no bits on unreachable states.
+ * The closure has its own Behaviour, and so its own numbering, so that the search spends no bits on unreachable states.
  */
 export interface Closure {
   readonly behaviour: Behaviour;

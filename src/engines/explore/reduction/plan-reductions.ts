@@ -1,3 +1,10 @@
+/*
+ * Turns the option `reduce` of `explore` into a plan, before the search begins. It decides which reductions apply,
+ * analyses each node by itself (`local-reachability.ts`), and returns two tests for the search: whether a message or
+ * timer is *dead* and can be dropped (`dead-events.ts`), and whether a message's moves form a *persistent set*, so that
+ * a state's other moves can wait (`partial-order.ts`). Symmetry reduction is only chosen and described here;
+ * `../symmetry/` implements it.
+ */
 import type { Local } from '../../../model/step/local-step.js';
 import type { System } from '../../../model/system.js';
 import { checkBoolean, checkOptionNames } from '../../../util/arguments/argument-checks.js';

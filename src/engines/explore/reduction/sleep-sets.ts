@@ -1,3 +1,19 @@
+/*
+ * Sleep sets: the pending events that a state can skip, because their successors are found another way. They save only
+ * time, and have no option. `../packed-states/transition-tables.ts` has them written as bit masks for the WebAssembly
+ * loop, unless the search has a reduction, a constraint or FIFO channels.
+ *
+ * Let event e reach state s for the first time, and let f be pending before and after e and be tried before e. If e and
+ * f commute, s can skip f, since f followed by e gives the same state. That path may be skipped in turn, but only in
+ * favour of an event tried after e, so one path always remains. Events of different nodes commute unless e sends f,
+ * events of one node are checked with its handlers, and losses commute with everything.
+ *
+ * All states are still found, at the same depth. Only events with a one-bit field and one outcome sleep, so their
+ * transitions can be counted by counting bits.
+ *
+ * Source: P. Godefroid, "Partial-order methods for the verification of concurrent systems", LNCS 1032 (1996), chapter
+ * 5.
+ */
 import { ArgumentError, ProtocolError } from '../../../util/arguments/errors.js';
 import type { Behaviour, LocalTransition, PendingEvent } from '../../state-space/local-transitions.js';
 import type { Field, Layout } from '../packed-states/bit-layout.js';
@@ -11,20 +27,6 @@ export interface Step {
   readonly change: LocalTransition;
 }
 
-/**
- * Sleep sets: the pending events that a state can skip, because their successors are found another way.
- *
- * Let event e reach state s for the first time, and let f be pending before and after e and be tried before e. If e
- * and f commute, s can skip f, since f followed by e gives the same state. That path may be skipped in turn, but only
- * in favour of an event tried after e, so one path always remains. Events of different nodes commute unless e sends
- * f, events of one node are checked with its handlers, and losses commute with everything.
- *
- * All states are still found, at the same depth. Only events with a one-bit field and one outcome sleep, so their
- * transitions can be counted by counting bits.
- *
- * Source: P. Godefroid, "Partial-order methods for the verification of concurrent systems", LNCS 1032 (1996), chapter
- * 5.
- */
 export class SleepSets {
   private readonly behaviour: Behaviour;
   private readonly layout: Layout;

@@ -1,3 +1,8 @@
+/*
+ * An exact set of sequences of 32-bit words, numbered in order of insertion. It does the job of a `Map` from arrays to
+ * numbers, but allocates no object per sequence. `sparse-states.ts` and `../liveness.ts` keep their encoded states in
+ * one, and their combinations of local states in another.
+ */
 import { checkHeapCanGrow } from '../../../util/resources/address-space.js';
 
 /** Sequences are stored in blocks of 2^16, so that growing never copies more than one block. */
@@ -10,7 +15,6 @@ interface Block {
   starts: Int32Array;
 }
 
-/** An exact set of sequences of 32-bit words, numbered in order of insertion. It allocates no object per sequence. */
 export class SequenceSet {
   size = 0;
   private readonly blocks: Block[] = [];

@@ -1,3 +1,14 @@
+/*
+ * The two forms of a state in `sparse-states.ts` and `../liveness.ts`: a `SparseState` for computing successors, and
+ * the bytes that `StateCodec` makes of it for storage. Local states and pending events (messages in flight and running
+ * timers) appear as the numbers that the `Behaviour` has given them.
+ *
+ * For example, take two nodes in the local states 1 and 3, no budgets of faults, one copy of event 2 and three of event
+ * 5. Then `pendingEvents` begins with [2, 5] and `times` with [1, 3], and the bytes are:
+ *
+ *   1 3            2       4                 11                    3        0 0
+ *   local states   count   event 2, as 2·2   event 5, as 2·5 + 1   copies   padding
+ */
 import type { GlobalState } from '../../state-space/successors.js';
 import type { UnpackedState } from '../symmetry/canonical-form.js';
 import { resize, type SequenceSet } from './sequence-set.js';

@@ -1,3 +1,9 @@
+/*
+ * Stores the visited states of `explore` as lists of their pending events: the messages in flight and the running
+ * timers. `../breadth-first-search.ts` falls back on it when packed states would be too large. Here a state's size
+ * depends on what is in flight, and not on how many different messages the protocol has, so this suits unbounded terms,
+ * logs and counters. It ignores `problem.reduction`.
+ */
 import type { GlobalState } from '../../state-space/successors.js';
 import { type Canonicaliser, createCanonicaliser } from '../symmetry/canonical-form.js';
 import { SymmetricBehaviour } from '../symmetry/symmetric-behaviour.js';
@@ -9,10 +15,6 @@ import { isLimited, SparseSuccessors } from './sparse-successors.js';
 /** The number of successors that are looked up together. */
 const BATCH = 256;
 
-/**
- * Visited states as lists of their pending events. A state's size depends on what is in flight, and not on how many
- * different messages the protocol has, so this suits unbounded terms, logs and counters. It ignores `problem.reduction`.
- */
 export class SparseStates implements VisitedStates {
   transitions = 0;
   private readonly problem: SearchProblem;

@@ -1,3 +1,9 @@
+/*
+ * Lists the successors of a sparse state (`sparse-state.ts`), for `sparse-states.ts` and `../liveness.ts`. It is the
+ * transition relation of `StateSpace` (`../../state-space/successors.ts`), but allocates nothing for a step that it has
+ * seen: it remembers the step as edits to the list of pending events, and builds every successor in the same object. A
+ * *lie* is a message that a Byzantine node may send.
+ */
 import { countSharedCrashes, type FaultRules, isReserved } from '../../state-space/fault-rules.js';
 import {
   type Behaviour,
@@ -35,7 +41,6 @@ interface Outcome {
   readonly other: Outcome | null;
 }
 
-/** The transition relation of {@link StateSpace} on sparse states. It allocates nothing for a step that it has seen. */
 export class SparseSuccessors {
   private readonly behaviour: Behaviour;
   private readonly rules: FaultRules;

@@ -1,3 +1,14 @@
+/*
+ * With `reduce.symmetry`, `explore` replaces each successor by the *representative* of its orbit before it looks it up,
+ * so it stores one state for all renamings (`swap-nodes.ts` defines these terms). This file computes representatives by
+ * sorting the nodes of each group by their keys (`sort-keys.ts`), using adjacent swaps. For example, if the nodes 1, 2
+ * and 3 have the keys 7, 9 and 4, it swaps 2 with 3 and then 1 with 2, throughout the state.
+ *
+ * A renamed state has the same keys at the renamed nodes, so it sorts to the same state, except for ties. Swapping tied
+ * nodes usually changes nothing, which is checked. If it does, as when one waits for the other, each key is refined
+ * with the keys of related nodes. For any remaining ties, all orders are tried and the least is taken. The result is
+ * exact for any keys; good keys only make it fast.
+ */
 import { countCopies, type GlobalState } from '../../state-space/successors.js';
 import { mixBits } from './sort-keys.js';
 import { applySwap, type Swap } from './swap-nodes.js';
@@ -25,15 +36,6 @@ export interface Canonicaliser {
 /** The maximum number of key refinements. */
 const MAX_REFINEMENTS = 3;
 
-/**
- * Computes orbit representatives by sorting the nodes of each group by their keys (`sort-keys.ts`), using adjacent
- * swaps.
- *
- * A renamed state has the same keys at the renamed nodes, so it sorts to the same state, except for ties. Swapping
- * tied nodes usually changes nothing, which is checked. If it does, as when one waits for the other, each key is
- * refined with the keys of related nodes. For any remaining ties, all orders are tried and the least is taken. The
- * result is exact for any keys; good keys only make it fast.
- */
 export function createCanonicaliser(behaviour: SymmetricBehaviour): Canonicaliser {
   const { swaps, localImages, pendingImages, keys } = behaviour;
   const { size, firsts } = keys;

@@ -1,3 +1,12 @@
+/*
+ * Finds out whether symmetry reduction can rename nodes by exchanging bits. `packed-canonical-form.ts` asks whenever it
+ * creates a layout. If so, each node's slots are placed side by side in *strips* (`../packed-states/bit-layout.ts`),
+ * which the WebAssembly loop sorts by itself. `swap-nodes.ts` defines groups, swaps and images.
+ *
+ * For example, let a leader send a request to the interchangeable nodes 1 and 2, as the events 0 and 1, and let their
+ * replies be the events 2 and 3. The slots are `{ nodes: [1, 2], pendingEvents: [[0, 1], [2, 3]] }`. A group of three
+ * nodes that send messages to each other has none.
+ */
 import type { Images } from './swap-nodes.js';
 
 /**

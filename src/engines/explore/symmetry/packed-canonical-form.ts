@@ -1,3 +1,9 @@
+/*
+ * Adapts symmetry reduction to packed states, for `../packed-states/packed-states.ts`. It creates a layout in which
+ * every renaming of a state fits, and lets `canonical-form.ts` work on packed states. The WebAssembly loop calls that
+ * for every successor, unless the layout has strips (`node-slots.ts`): then it sorts the nodes itself, and calls only
+ * to break ties.
+ */
 import {
   createLayout,
   type Field,

@@ -1,3 +1,11 @@
+/*
+ * Writes the tables with which the WebAssembly loop canonicalises states itself (`../wasm/symmetry-sort.ts`), instead
+ * of calling `canonical-form.ts`. `../packed-states/transition-tables.ts` uses this fast path for layouts with strips
+ * (`node-slots.ts`).
+ *
+ * The loop sorts each group's nodes by their keys (`sort-keys.ts`) in the other nodes' local states, and then by their
+ * bits in the strips. A swap exchanges those bits and looks up the other nodes' new local states.
+ */
 import type { Field, Layout } from '../packed-states/bit-layout.js';
 import type { WasmInstance } from '../packed-states/wasm-instance.js';
 import type { SymmetricBehaviour } from './symmetric-behaviour.js';
@@ -5,13 +13,7 @@ import type { SymmetricBehaviour } from './symmetric-behaviour.js';
 /** The number of adjacent pairs that the loop compares at once. */
 const PAIRS = 4;
 
-/**
- * Writes the tables with which the loop canonicalises states itself (`../wasm/symmetry-sort.ts`), the fast path for
- * layouts with strips. It sorts each group's nodes by their keys in the other nodes' local states, and then by their
- * bits in the strips. A swap exchanges those bits and looks up the other nodes' new local states.
- *
- * @returns a function to call whenever the behaviour may have new local states
- */
+/** Returns a function to call whenever the behaviour may have new local states. */
 export function writeSwapTables(
   behaviour: SymmetricBehaviour,
   layout: Layout,

@@ -1,3 +1,17 @@
+/*
+ * With `reduce.symmetry`, `explore` runs the handlers through a `SymmetricBehaviour`. It also infers the image of each
+ * local state and pending event under each swap of interchangeable nodes (`swap-nodes.ts` defines these terms), which
+ * `canonical-form.ts` needs to rename a state. This file also checks that the faults and the properties treat those
+ * nodes alike.
+ *
+ * Nothing declares which numbers in a state or message are node ids, but the handlers reveal it because they are pure.
+ * If a step of node n leads from l to l′, then the image of that step leads from the image of l to the image of l′, and
+ * sends the images of its messages, matched by receiver and order. All images therefore follow from the initial local
+ * states. A contradiction means that the nodes are not interchangeable.
+ *
+ * For example, if a vote from node 1 takes a leader from its initial state to `{ voters: [1] }`, and the same vote from
+ * node 2 takes it to `{ voters: [2] }`, then swapping nodes 1 and 2 turns one of these states into the other.
+ */
 import type { Local } from '../../../model/step/local-step.js';
 import type { System } from '../../../model/system.js';
 import { canonicalJson } from '../../../model/values/value.js';
@@ -69,14 +83,6 @@ export function createSymmetricBehaviour(
 }
 
 /**
- * A Behaviour that also infers the image of each local state and pending event under each swap of interchangeable
- * nodes.
- *
- * Nothing declares which numbers in a state or message are node ids, but the handlers reveal it because they are
- * pure. If a step of node n leads from l to l′, then the image of that step leads from the image of l to the image of
- * l′, and sends the images of its messages, matched by receiver and order. All images therefore follow from the
- * initial local states. A contradiction means that the nodes are not interchangeable.
- *
  * Each step is computed together with its whole orbit, so a result for one state holds for all its renamings. Images
  * are unique, so the renamings act as a group.
  *

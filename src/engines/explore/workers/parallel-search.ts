@@ -1,3 +1,14 @@
+/*
+ * The option `workers` of `explore`. A search begins on one thread (`../breadth-first-search.ts`). Once it is large
+ * enough, `ParallelSearch` continues it on several threads that share one WebAssembly memory with the transition
+ * tables, the packed states and their hash index. Index entries are claimed by compare-and-swap, so no state is stored
+ * twice and there are no locks.
+ *
+ * Work proceeds in rounds, in which every thread takes chunks of the current level. Only the main thread calls
+ * handlers, so a worker *defers* a state that needs a missing table entry. Between rounds the main thread expands those
+ * states, and evaluates the properties. When the index is full, all threads help to rebuild it. Levels, states,
+ * transitions and verdicts do not depend on the number of threads; only the order within a level does.
+ */
 import { AddressSpaceError } from '../../../util/resources/address-space.js';
 import { chooseWorkerCount } from '../../../util/resources/worker-count.js';
 import type { BreadthFirstSearch } from '../breadth-first-search.js';
@@ -16,15 +27,6 @@ const NEW_INDEX = 2;
 /** Thrown if the parallel search cannot continue, and must be restarted on one thread. */
 export class SingleThreadRequired extends Error {}
 
-/**
- * Continues a search on several threads that share one memory with the tables, the states and their index. Index
- * entries are claimed by compare-and-swap, so no state is stored twice and there are no locks.
- *
- * Work proceeds in rounds, in which every thread takes chunks of the current level. Only the main thread calls
- * handlers. Between rounds it expands the states that workers deferred, and evaluates the properties. When the index
- * is full, all threads help to rebuild it. Levels, states, transitions and verdicts do not depend on the number of
- * threads; only the order within a level does.
- */
 export class ParallelSearch {
   readonly found: BreadthFirstSearch['found'];
   isMidLevel: boolean;

@@ -1,3 +1,8 @@
+/*
+ * Starts and stops the worker threads of `parallel-search.ts`, which run `worker-main.node.ts`. `explore` is
+ * synchronous, so the main thread cannot wait for events. It signals and awaits each round through the shared control
+ * array of `work-sharing.ts`, and then reads the workers' reports from their ports.
+ */
 import { ArgumentError } from '../../../util/arguments/errors.js';
 import { limitThreadReservation } from '../../../util/resources/address-space.js';
 import { workerExecArgv } from '../../batches/worker-exec-argv.node.js';

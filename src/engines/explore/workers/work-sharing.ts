@@ -1,3 +1,8 @@
+/*
+ * What every thread, including the main one, does in a round of `parallel-search.ts`. The main thread puts a range of
+ * state numbers into `next` and `end` of a shared control array. Each thread then claims chunks of that range by adding
+ * to `next` atomically, and either expands their states or enters them into a new hash index.
+ */
 import type { WasmInstance } from '../packed-states/wasm-instance.js';
 
 /** Indexes into the control array that all threads share. */

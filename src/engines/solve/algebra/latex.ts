@@ -1,3 +1,7 @@
+/*
+ * Implements `toLatex` of the curves that `solve` returns (`../solution.ts`). For example, p² − p³ becomes
+ * `p^{2} (1 - p)`.
+ */
 import {
   add,
   coefficientsIn,

@@ -118,7 +118,7 @@ export type Image = ReadonlyMap<number, number>;
 
 /**
  * Returns the monic greatest common divisor of two polynomials modulo a prime. With several unknowns, it evaluates the
- * last one at several points, recurses and interpolates (Brown's algorithm; see polynomial-gcd.ts).
+ * last one at several points, recurses and interpolates (Brown's algorithm, as above).
  *
  * With a small probability the degree is too high, so the caller must check that the result is a divisor.
  *

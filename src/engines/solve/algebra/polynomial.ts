@@ -1,3 +1,10 @@
+/*
+ * The arithmetic in which `solve` computes probabilities. The *unknowns* are the variables, such as the loss rate, and
+ * are numbered from 0. In this folder, a `term` is a monomial's exponents as the digits of one number in base 2^16.
+ *
+ * For example, with the unknowns x and y, xy² is the term 1 + 2 · 65536 = 131073. So (3 − xy²) / 2 has the `terms`
+ * {0 → 3, 131073 → −1} and the `denominator` 2.
+ */
 import { chargeWork } from '../work-limit.js';
 import { arithmeticCost, greatestCommonDivisor, type Rational, rational } from './rational-number.js';
 

@@ -1,3 +1,8 @@
+/*
+ * Arithmetic on quotients of polynomials (`polynomial.ts`), the form of every result of `solve`. Reducing to lowest
+ * terms needs a greatest common divisor (`polynomial-gcd.ts`), which is costly, so `plus` and `times` leave that to
+ * their callers.
+ */
 import {
   add,
   degree,

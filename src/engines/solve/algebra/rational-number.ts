@@ -1,3 +1,7 @@
+/*
+ * Exact fractions of big integers, for the coefficients and values of the formulas of `solve`. `../work-limit.ts`
+ * defines the work units.
+ */
 import { chargeWork } from '../work-limit.js';
 
 /** An exact fraction in lowest terms, with a positive denominator. */

@@ -1,3 +1,8 @@
+/*
+ * Implements `crossings` of the curves that `solve` returns: `../solution.ts` subtracts two curves, and asks here where
+ * the numerator of the difference is 0. All decisions use exact arithmetic, so no root is missed, even where the curves
+ * only touch.
+ */
 import { coefficients, type Polynomial } from './polynomial.js';
 import { greatestCommonDivisor, type Rational, rational, toNumber } from './rational-number.js';
 

@@ -1,3 +1,11 @@
+/*
+ * The first stage of `solve-chain.ts`: lists all configurations (`../configuration.ts`) of a protocol as the states of
+ * a Markov chain, and sorts its strongly connected components. A state is *absorbing* if no event is pending, so that
+ * the run has ended, and otherwise *transient*.
+ *
+ * For example, a node resends a request every 10 ms until it is answered. After one loss only its timer is pending, due
+ * at 10 ms. After two, all is the same except that it is due at 20 ms. Both become one state, which lies on a cycle.
+ */
 import { addTime } from '../../../model/time.js';
 import { stronglyConnectedComponents } from '../../../util/algorithms/strongly-connected-components.js';
 import type { Polynomial } from '../algebra/polynomial.js';

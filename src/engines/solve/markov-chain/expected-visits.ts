@@ -1,3 +1,12 @@
+/*
+ * The second stage of `solve-chain.ts`: computes how often a run is expected to visit each state of the chain
+ * (`build-chain.ts`). A run takes an edge as often as it visits its source, times the edge's probability. It enters a
+ * final state at most once, so the sum over the edges into one is the probability of ending, or being *absorbed*,
+ * there.
+ *
+ * For example, let the initial state return to itself with probability p, and otherwise lead to a final state. It is
+ * visited 1 + p + p² + … = 1 / (1 − p) times, so the final state has the probability (1 − p) / (1 − p) = 1.
+ */
 import { add, cancelDenominator, ONE, type Polynomial, ZERO } from '../algebra/polynomial.js';
 import {
   geometricSeries,

@@ -1,3 +1,10 @@
+/*
+ * Solves a protocol with runs of unbounded length, such as one that resends until it is acknowledged, as an absorbing
+ * Markov chain. `../propagate-probabilities.ts` hands over to it when it meets a configuration again at a later time.
+ * It starts from the beginning, builds the chain (`build-chain.ts`), checks that every run can end, and computes the
+ * probability of each final state (`expected-visits.ts`). That last stage has a work budget of its own, so that bounds
+ * can still be computed if it fails.
+ */
 import { handlerName, type NodeEvent } from '../../../model/event.js';
 import type { System } from '../../../model/system.js';
 import { evaluate, isConstant, type Polynomial, ZERO } from '../algebra/polynomial.js';
@@ -14,10 +21,7 @@ import { computeVisits } from './expected-visits.js';
 export const MAX_CHAIN_DRAWS = 10_000;
 
 /**
- * Solves a protocol with runs of unbounded length as an absorbing Markov chain. The elimination has a work budget of its
- * own, so that bounds can still be computed if it fails.
- *
- * @returns the limit that the chain exceeds, or 'stop' if interrupted
+ * @returns the distribution, the limit that the chain exceeds, or 'stop' if interrupted
  * @throws ArgumentError if a reachable state cannot reach a final state
  */
 export function* solveChain(

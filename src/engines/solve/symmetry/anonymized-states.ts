@@ -1,3 +1,10 @@
+/*
+ * The step cache numbers local states and events separately for each node. Symmetry reduction (`detect-symmetry.ts`)
+ * must compare them across nodes and move them from one node to another, so this file gives each a *shape*: a number
+ * for its content, without its node or sender. Equal local states of different nodes have the same shape, and so do
+ * equal messages between different nodes. Node numbers inside the content remain, so `{ voters: [1] }` and
+ * `{ voters: [2] }` have different shapes.
+ */
 import type { NodeEvent } from '../../../model/event.js';
 import type { Local } from '../../../model/step/local-step.js';
 import { canonicalJson, WRAPPER_DEPTH } from '../../../model/values/value.js';
@@ -6,10 +13,6 @@ import type { StepCache } from '../../simulate/step-cache.js';
 /** The node number that means "none". */
 export const NO_NODE = -1;
 
-/**
- * Interns local states and events with their node numbers removed. Equal local states of different nodes have the same
- * shape, and so do equal messages between different nodes.
- */
 export class Shapes {
   private readonly tables: StepCache;
   private readonly nodes: number;

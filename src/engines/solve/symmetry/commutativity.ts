@@ -1,3 +1,13 @@
+/*
+ * Checks that simultaneous events at a node give the same result in any order. The symmetry reduction of `solve` needs
+ * this, because their order depends on the senders' numbers. `detect-symmetry.ts` runs the check whenever time
+ * advances. For example, two votes commute at a node that counts them, but two different proposals do not at a node
+ * that keeps the first.
+ *
+ * Each pair of events must commute in every local state that some of the events lead to. That suffices, since adjacent
+ * swaps generate all permutations. `tally` gives what a step adds to the user's counts (`../event-counts.ts`), which
+ * must not depend on the order either.
+ */
 import { groupBy } from '../../../util/algorithms/collections.js';
 import type { StepCache } from '../../simulate/step-cache.js';
 import { formatRational, type Rational, sum } from '../algebra/rational-number.js';
@@ -12,13 +22,6 @@ import { listEffects } from './step-equivalence.js';
 /** Symmetry reduction is abandoned if a node can reach more local states than this at one instant. */
 const MAX_LOCALS = 1000;
 
-/**
- * Checks that simultaneous events at a node give the same result in any order. Symmetry reduction needs this, because
- * their order depends on the senders' numbers.
- *
- * Each pair of events must commute in every local state that some of the events lead to. That suffices, since adjacent
- * swaps generate all permutations.
- */
 export function createCommutativityCheck(
   steps: Transitions,
   shapes: Shapes,

@@ -1,3 +1,13 @@
+/*
+ * The symmetry reduction of `solve`. If a leader sends a message to two identical followers, "only the first received
+ * it" and "only the second received it" have the same future up to the followers' numbers. So both are replaced by one
+ * *representative*, which gets the sum of their probabilities.
+ *
+ * Unlike `explore`, it needs no declaration. `node-groups.ts` guesses the *groups* of interchangeable nodes, and
+ * `step-equivalence.ts` and `commutativity.ts` verify the guess while the solver runs. If it fails, `../solve.ts`
+ * restarts without symmetry. `anonymized-states.ts` compares states across nodes by their *shapes*, and
+ * `outcome-fractions.ts` handles outcomes that tell the nodes apart.
+ */
 import type { End, System } from '../../../model/system.js';
 import type { StepCache } from '../../simulate/step-cache.js';
 import { rational } from '../algebra/rational-number.js';

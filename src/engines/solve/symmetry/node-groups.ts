@@ -1,3 +1,7 @@
+/*
+ * The first stage of the symmetry reduction of `solve` (`detect-symmetry.ts`): guesses which nodes are interchangeable,
+ * before any message is delivered. `anonymized-states.ts` defines the shapes by which it compares their starts.
+ */
 import type { System } from '../../../model/system.js';
 import { groupBy } from '../../../util/algorithms/collections.js';
 import type { Transitions } from '../transitions.js';

@@ -1,3 +1,12 @@
+/*
+ * With symmetry reduction (`detect-symmetry.ts`), one final state of `solve` is the *representative* of all that differ
+ * from it by a permutation of interchangeable nodes. These are equally likely, but an outcome may tell them apart. So
+ * `../build-solutions.ts` asks here for the fraction of them that satisfy each outcome, its *share*. For example, if
+ * one of the interchangeable nodes 1, 2 and 3 has decided, the share of "node 1 has decided" is 1/3.
+ *
+ * Nodes that agree on everything the outcomes read need not be permuted, so an outcome that reads no group member is
+ * evaluated once. Proxies record what they read, and a node's *view* is the text of those parts of it.
+ */
 import type { End } from '../../../model/system.js';
 import { type Rational, rational } from '../algebra/rational-number.js';
 import { AsymmetryError } from '../errors.js';
@@ -14,13 +23,6 @@ export type Share = { readonly [name: string]: Rational };
 /** The maximum number of permutations evaluated for one representative. */
 const MAX_PERMUTATIONS = 20_000;
 
-/**
- * Computes the fraction of a representative's final states that satisfy each outcome. These states are permutations of
- * each other, so they are equally likely.
- *
- * Nodes that agree on everything the outcomes read need not be permuted, so an outcome that reads no group member is
- * evaluated once.
- */
 export function createShareCounter({ groups, of }: Groups, classify: Classifier): (end: End) => Share {
   const isMember = (node: number) => of[node] !== NO_NODE;
   /** The properties of a node that have been read so far. */
