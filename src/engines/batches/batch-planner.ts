@@ -1,3 +1,12 @@
+/*
+ * Splits ranges of trials into batches, estimates their duration, and adds up their results. A *driver*
+ * (`sync-driver.ts`, or `src/parallel/async-driver.node.ts`) decides the size of each batch and where it runs; neither
+ * affects the sums. A *point* is one combination of the parameters of a sweep. A plain sample has a single point.
+ *
+ * Results may arrive in any order, but are added in trial order. If trials 0 to 99 are split into the batches 0 to 39
+ * and 40 to 99, and the second finishes first, its result waits in `early` until that of the first has been added.
+ */
+
 /** Consecutive trials of one point of a sweep. */
 export interface TrialRange {
   readonly point: number;
@@ -18,10 +27,6 @@ export interface BatchResult<Result> {
   readonly result: Result;
 }
 
-/**
- * Splits ranges of trials into batches, estimates their duration, and adds up their results. Results may arrive in any order, but
- * are added in trial order. A driver decides the size of each batch and where it runs; neither affects the sums.
- */
 export class BatchPlanner<Result> {
   /** For each range, the sum of its trials up to the first unfinished one. Absent if that is the first trial. */
   readonly sums: Result[] = [];

@@ -1,3 +1,5 @@
+/* Tells the user early that a call of `sample`, `sweep` or `compare` will take long. The callers estimate the time. */
+
 import { isProgressShown } from '../../util/algorithms/drain-generator.js';
 import { printWarning } from '../../util/cells/warn-in-cell.js';
 import { formatDuration } from '../../util/text/format-text.js';

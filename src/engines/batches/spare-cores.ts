@@ -1,3 +1,12 @@
+/*
+ * Lets other threads run some independent tasks of a long call of `compare` or `tolerance`. The caller works through
+ * its list from the front, and never waits, while they take tasks from the back. With tasks 0 to 9 and one worker, the
+ * worker takes 9, then 8, and so on. If the caller reaches a task that the worker has not finished, it starts on that
+ * task too, and uses whichever result comes first.
+ *
+ * The user need not have asked for threads, so the caller silently does without them if they cannot be used.
+ */
+
 import { deepEqual } from '../../model/values/value.js';
 import { chooseWorkerCount, MAX_UNREQUESTED_THREADS } from '../../util/resources/worker-count.js';
 import { runMuted, silenceHandlers } from '../../util/side-effects/mute-console.js';
@@ -55,10 +64,6 @@ export function createTaskWorker<Task, Result>(
  */
 const START_AFTER_MS = { usually: 1_000, withOneSpareCore: 7_000 };
 
-/**
- * Lets other threads run some independent tasks of a long call. The caller works through its list from the front, and never waits,
- * while they take tasks from the back. Nobody has asked for them, so the caller silently does without if they cannot be used.
- */
 export class SpareCores<Task, Result> {
   private readonly begin: () => TaskRunner<Task, Result>;
   private readonly size: number;

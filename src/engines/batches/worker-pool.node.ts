@@ -1,3 +1,13 @@
+/*
+ * The pool of worker threads that `sync-driver.ts`, `spare-cores.ts` and `fuzz/lookahead.ts` share. They reach it
+ * through `load-worker-pool.ts`, and each thread runs `worker-thread.node.ts`.
+ *
+ * Threads cannot share functions. So `serializeTask` turns a function, and the variables that it captures, into a
+ * string: the *program*. `startPool` begins a *job* by sending that to each worker, and the caller then submits batches
+ * of work as plain data. The caller is synchronous code that does not return to the event loop, so it polls for the
+ * replies.
+ */
+
 import { MessageChannel, type MessagePort, receiveMessageOnPort, Worker } from 'node:worker_threads';
 import { limitThreadReservation } from '../../util/resources/address-space.js';
 import {

@@ -1,10 +1,15 @@
+/*
+ * Orders the pending events of an execution (`state-space/execution.ts`) by the time at which they are due. Both phases
+ * of an untimed run of `fuzz` take their next event from here; `runner.ts` describes them. The entry of a cancelled
+ * timer is not removed, but skipped when its turn comes.
+ */
+
 import { EventQueue } from '../simulate/event-queue.js';
 import type { Execution, Pending } from '../state-space/execution.js';
 
 /** A message or a timer, or the id of a node that is due to start. */
 export type Entry = Pending | number;
 
-/** Orders the pending events of an execution by the time at which they are due. */
 export class Agenda {
   /** The time of the entry that was taken last. */
   now = 0;

@@ -1,3 +1,9 @@
+/*
+ * Executes a batch of consecutive runs of `fuzz`, usually on a worker thread, for `lookahead.ts`. A batch is *clean* if
+ * none of its runs settles a property, throws or is abandoned. Only a clean batch has a result: a summary of what the
+ * search would have counted if it had executed those runs itself.
+ */
+
 import { drain } from '../../util/algorithms/drain-generator.js';
 import { silenceHandlers } from '../../util/side-effects/mute-console.js';
 import type { Problem } from '../question/problem.js';

@@ -1,3 +1,12 @@
+/*
+ * Turns a witness of an untimed search (see `runner.ts`) into the counterexample that `fuzz` reports, once the search
+ * has ended. A random run is mostly noise, so `shrink/shrink.ts` shortens it. For `always` and `sometimes`, some
+ * further runs are tried too, because their witnesses, the *rivals*, may shrink further.
+ *
+ * `timed/timed-counterexample.ts` does the same for timed runs. Both kinds of search use `confirm` and `throwWithTrace`
+ * from here.
+ */
+
 import type { System } from '../../model/system.js';
 import { ArgumentError, ProtocolError } from '../../util/arguments/errors.js';
 import { runMuted } from '../../util/side-effects/mute-console.js';

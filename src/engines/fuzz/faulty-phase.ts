@@ -1,3 +1,12 @@
+/*
+ * The first phase of an untimed run of `fuzz` (see `runner.ts`). It follows a random schedule, and injects faults
+ * within the *budget*, which is the user's option `faults`, such as `{ lose: 2, crash: 1 }`. The run's plan
+ * (`swarm.ts`) gives the rate of each fault and the way of scheduling.
+ *
+ * Every move is one that `explore` could make. The delays here only put the events in order, and a partition only loses
+ * messages or holds them back.
+ */
+
 import type { Toss } from '../../model/event.js';
 import type { Value } from '../../model/values/value.js';
 import type { Problem } from '../question/problem.js';
@@ -11,7 +20,6 @@ import { drawPlan, type Plan } from './swarm.js';
 /** When nothing is pending, this many more faults are tried before the run ends. */
 const IDLE_FAULTS = 4;
 
-/** Follows a random schedule, and injects faults within the budget. Every move is one that `explore` could make. */
 export class FaultyPhase implements Driver {
   readonly execution: Execution;
   readonly plan: Plan;

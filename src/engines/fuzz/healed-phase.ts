@@ -1,3 +1,12 @@
+/*
+ * Checks liveness for `fuzz`. No protocol can be expected to make progress while faults go on, so they end at some
+ * point: the network *heals*. An `eventually` property is then violated if the run *comes to rest* without it, which
+ * means that no message or timer is pending, or if the *bound* passes first (`ProgressBound` in `question/problem.ts`).
+ *
+ * `HealedPhase` is the second phase of an untimed run (see `runner.ts`). Timed runs use only the measuring of the
+ * bound.
+ */
+
 import type { Toss } from '../../model/event.js';
 import type { Problem, ProgressBound } from '../question/problem.js';
 import type { Random } from '../random/random.js';

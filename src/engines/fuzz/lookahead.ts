@@ -1,3 +1,12 @@
+/*
+ * Implements the option `workers` of `fuzz`, by running batches (`batches.ts`) ahead of the search. It only ever
+ * reports that a batch found nothing. The search (`search.ts`) runs all other batches itself, in order, so its result
+ * does not depend on the number of workers or on their timing.
+ *
+ * For example, if workers report that batches 1 and 2 are clean, and a worker meets a violation in batch 3, the search
+ * adds the counts of 1 and 2 to its own, runs batch 3 again, and finds the violation itself.
+ */
+
 import { deepEqual } from '../../model/values/value.js';
 import { drain } from '../../util/algorithms/drain-generator.js';
 import { loadWorkerPool } from '../batches/load-worker-pool.js';
@@ -14,10 +23,6 @@ const MAX_AHEAD = 256;
 
 type Pool = WorkerPool<readonly Batch[], readonly (CleanBatch | null)[]>;
 
-/**
- * Runs batches ahead of the search, on workers. It only ever reports that a batch found nothing. The search runs all
- * other batches itself, in order, so its result does not depend on the number of workers or on their timing.
- */
 export class Lookahead {
   private readonly pool: Pool;
   private readonly runsPerBatch: number;

@@ -1,3 +1,9 @@
+/*
+ * Tells the loops of a search when to pause for a progress report, and when to stop. The loops are generators, and a
+ * pause is a `yield`. It does not affect the result, so only the time limit makes a search depend on the speed of the
+ * machine.
+ */
+
 /** A search pauses after this many steps, or sooner if they take this long. */
 const STEPS_PER_PAUSE = 2_000;
 const MS_PER_PAUSE = 20;
@@ -8,10 +14,6 @@ const STEPS_PER_READING = 16;
 /** The share of the time limit that a search leaves for shrinking, once it has a witness. */
 const SHRINKING_SHARE = 0.25;
 
-/**
- * Tells the loops of a search when to pause for a progress report, and when to stop. A pause does not affect the result, so
- * only the time limit makes a search depend on the speed of the machine.
- */
 export class Pacer {
   /** Why the work must end now, or null. */
   stop: 'seconds' | 'interrupted' | null = null;

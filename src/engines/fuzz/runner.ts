@@ -1,3 +1,16 @@
+/*
+ * Executes single runs for the search of `fuzz` (`search.ts`). A run *settles* a property if it violates an `always` or
+ * an `eventually`, or satisfies a `sometimes`. It is then a *witness* for that property. A property without a witness
+ * is *open*.
+ *
+ * There are two runners. `timed/timed-runner.ts` takes the problems whose runs have a clock (see `Timing` in
+ * `question/problem.ts`), and `UntimedRunner` below takes the others. An untimed run has up to two phases:
+ *
+ * 1. The *faulty phase* (`faulty-phase.ts`) orders the events at random, and injects faults.
+ * 2. If an `eventually` or `atEnd` property still needs a verdict, the *healed phase* (`healed-phase.ts`) goes on
+ *    without faults.
+ */
+
 import type { System } from '../../model/system.js';
 import { drain } from '../../util/algorithms/drain-generator.js';
 import { runMuted, silenceHandlers } from '../../util/side-effects/mute-console.js';

@@ -1,3 +1,9 @@
+/*
+ * The main loop of `fuzz`. It executes runs 0, 1, 2, … until every property has a witness or a limit is reached, and
+ * adds up what they have exercised, for the coverage and the warnings. `runner.ts` defines witnesses and open
+ * properties. The witnesses are only collected here; `fuzz.ts` has them shrunk afterwards.
+ */
+
 import type { Problem } from '../question/problem.js';
 import { Activity } from '../state-space/handler-activity.js';
 import { initialLocals } from '../state-space/initial-local-states.js';
@@ -20,7 +26,6 @@ export interface FuzzProgress {
 /** The search ends after this many runs in a row without a step, since then nothing can happen at all. */
 const MAX_EMPTY_RUNS = 1_000;
 
-/** Executes runs 0, 1, 2, … until every property has a witness or a limit is reached. */
 export class FuzzSearch {
   steps = 0;
   runs = 0;

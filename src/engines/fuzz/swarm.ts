@@ -1,3 +1,12 @@
+/*
+ * Draws the *plan* that the faulty phase of an untimed run of `fuzz` follows (see `runner.ts`). Timed runs have another
+ * kind of plan, in `timed/plan.ts`.
+ *
+ * A run first picks one of the `STRATEGIES`. Each setting is then drawn from that strategy's list, or from the list in
+ * `PLAIN` if the strategy has none. With `{ demotions: [0.025] }`, for example, `demotions` is always 0.025, and `lose`
+ * is 0, 0.02 or 0.1. Finally, `drawPlan` scales some settings to the number of nodes.
+ */
+
 import type { Problem } from '../question/problem.js';
 import type { Random } from '../random/random.js';
 import type { Writable } from '../results/run-record.js';

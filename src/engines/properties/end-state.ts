@@ -1,3 +1,10 @@
+/*
+ * Calls the user's predicates for the engines, and turns their mistakes into clear errors. A predicate sees an `End`,
+ * which has each node's state and decisions, but no messages. An *outcome* is a named predicate of a system, which is
+ * evaluated when a run is over. A property (`properties.ts`) gets an `End` too, despite the name, for states in the
+ * middle of a run.
+ */
+
 import type { Local } from '../../model/step/local-step.js';
 import type { End, System } from '../../model/system.js';
 import { formatValue } from '../../util/arguments/argument-checks.js';

@@ -1,3 +1,9 @@
+/*
+ * The properties that `explore`, `fuzz` and the other searches check. The file has the functions with which a user
+ * creates one, then the built-in ones such as `consistency`, and at its end the helpers with which the engines validate
+ * and evaluate them.
+ */
+
 import { checkWithExample, formatExample, PROPERTY_EXAMPLE } from '../../model/protocol-examples.js';
 import type { AnyState, End, System } from '../../model/system.js';
 import { canonicalJson, checkPlainValue, deepEqual, type Value } from '../../model/values/value.js';

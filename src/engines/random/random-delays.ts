@@ -1,3 +1,9 @@
+/*
+ * Draws the delays of messages and timers from their distributions, using a stream of `random-streams.ts`. A delay has
+ * a fixed part and a random one, which the simulator adds to the time separately: `uniform(2, 5)` is 2 ms plus a draw
+ * between 0 and 3 ms.
+ */
+
 import type { Delay, RandomDelay } from '../../model/network.js';
 import { exp, ln } from '../../stats/stdlib/special-functions.js';
 import { createStream, drawFrom, type Seed, type StreamState, trialStreams } from './random-streams.js';

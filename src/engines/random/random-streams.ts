@@ -1,3 +1,9 @@
+/*
+ * The seeded random numbers of the engines. A *stream* is the sequence of numbers that one trial draws. It is held as a
+ * small mutable record, which the simulator resets for each trial instead of creating a new generator. `random.ts`
+ * wraps it in a class.
+ */
+
 import alea from 'seedrandom/lib/alea.js';
 import { checkInteger } from '../../util/arguments/argument-checks.js';
 import { ArgumentError } from '../../util/arguments/errors.js';

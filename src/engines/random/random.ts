@@ -1,3 +1,9 @@
+/*
+ * Makes random choices from the numbered streams of a seed (`random-streams.ts`), which are the same on every platform.
+ * The searches and the assignments' checks use it. `fuzz` restarts it at stream n for untimed run n, so that the run
+ * does not depend on earlier ones.
+ */
+
 import type { Toss } from '../../model/event.js';
 import type { Delay } from '../../model/network.js';
 import { drawDelay } from './random-delays.js';
@@ -5,7 +11,6 @@ import { createStream, drawFrom, type Seed, type StreamState, trialStreams } fro
 
 const UNIT_EXPONENTIAL = { law: 'exponential', mean: 1 } as const;
 
-/** Random choices from the numbered streams of a seed, which are the same on every platform. */
 export class Random {
   private readonly state: StreamState = createStream();
   private readonly streams: ReturnType<typeof trialStreams>;

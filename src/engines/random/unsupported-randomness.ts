@@ -1,3 +1,8 @@
+/*
+ * The errors of the engines that enumerate a protocol's random choices instead of drawing them, such as `solve` and
+ * `explore`.
+ */
+
 import { type RandomDelay, serializeDelay } from '../../model/network.js';
 import { ArgumentError } from '../../util/arguments/errors.js';
 

@@ -1,3 +1,12 @@
+/*
+ * The state of the node into which `observed` (`linearizability/instrument-system.ts`) merges all clients of a system.
+ * Linearizability depends on the order of calls and answers across clients, but a property sees only the nodes' states.
+ * So this one node records the order in its state.
+ *
+ * Suppose that clients 2 and 3 each make a call, and then client 2 gets its answer and calls again. The order is now
+ * `{ 2: [[0, 0.5], [1, null]], 3: [[0, null]] }`: client 3's call overlaps both of client 2's.
+ */
+
 import { type Call, isAnswered } from '../../model/sequential-object.js';
 import { formatValue } from '../../util/arguments/argument-checks.js';
 import { ArgumentError } from '../../util/arguments/errors.js';

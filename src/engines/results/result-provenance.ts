@@ -1,3 +1,10 @@
+/*
+ * Remembers where a result came from, such as the system, the seed and the number of trials behind an estimate. The
+ * engines record this when they build a result, and figures read it later, for their captions for example. It is kept
+ * in weak maps beside the results, so that these stay plain data. A result that has been through JSON therefore has no
+ * entry.
+ */
+
 import type { Parameters, System } from '../../model/system.js';
 import { markAsCache } from '../../util/algorithms/memoize.js';
 import { losesOnlyMarkers } from '../built-ins/specification.js';

@@ -1,3 +1,13 @@
+/*
+ * Lets `judge-worlds.ts` evaluate a property once for all final states of the exact search that look the same to it.
+ * Unless the property reads `state`, it sees only a node's decisions and whether it has crashed. Suppose that each of
+ * three loyal nodes can end in three states, of which two have decided 0 and one has decided 1. Each node then has two
+ * classes, and the 27 combinations of states make 8 ends.
+ *
+ * The search covers all lists of inputs at once, and gives each a bit. `reached: 0b101n` means that lists 0 and 2 lead
+ * to an end.
+ */
+
 import { groupBy } from '../../util/algorithms/collections.js';
 import { RowInterner } from '../state-space/interner.js';
 import type { State } from './crashed-states.js';

@@ -1,3 +1,8 @@
+/*
+ * The exact search skips evaluations of a property that differ only in something that the property does not read. A
+ * user's property is an opaque function, so `judge-worlds.ts` finds out what it reads by watching it run.
+ */
+
 import type { Local } from '../../model/step/local-step.js';
 import type { NodeEnd, System } from '../../model/system.js';
 import { Identity } from '../../model/values/freeze-canonical.js';

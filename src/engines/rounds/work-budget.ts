@@ -1,3 +1,8 @@
+/*
+ * Limits the time and the memory of the exact search (`exact-search.ts`). Its parts pay for their work at the prices in
+ * `COST`. When the budget is used up, `NoProof` ends the search without a verdict.
+ */
+
 import { isHeapNearlyFull } from '../../util/resources/heap.js';
 import { NoProof, TOO_MANY_STATES } from '../question/round-model.js';
 

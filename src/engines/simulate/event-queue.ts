@@ -1,3 +1,11 @@
+/*
+ * The pending messages and timers of a trial in `simulation.ts`. An event is only an integer here, its number in the
+ * step cache. Each entry of the queue also gets a *ticket*, which counts the insertions.
+ *
+ * Nothing is ever removed from the middle of the queue. If a timer is set with ticket 4 and set again with ticket 9,
+ * both entries stay, but `Timers` remembers only 9. So the entry with ticket 4 does nothing when its time comes.
+ */
+
 import { MemoryError } from '../../util/resources/heap.js';
 
 /** Stands for an event that is not in the queue. Tickets begin at 1. */

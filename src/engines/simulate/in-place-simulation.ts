@@ -1,3 +1,13 @@
+/*
+ * A simulation in which machines run *in place*: a handler changes its node's one state directly, and its effects take
+ * place at once. `in-place-runner.ts` runs sampled trials on it. Any error abandons the trial, which
+ * `AuditedSimulation` then repeats with all checks. See "Machines in place" in docs/architecture.md.
+ *
+ * The base class knows states and events only by their numbers in the step cache, so this uses the cache to number
+ * them, but stores no steps. Each node keeps one number for its changing state. A message in flight borrows a *slot*,
+ * an event number that is reused after the delivery.
+ */
+
 import type { NodeEvent } from '../../model/event.js';
 import { isSpotChecked } from '../../model/fast-paths/direct-stepper.js';
 import { InPlaceStepper } from '../../model/fast-paths/in-place-stepper.js';
@@ -16,10 +26,6 @@ type MessageEvent = Extract<NodeEvent, { readonly event: 'message' }>;
 
 const PLACEHOLDER: MessageEvent = { event: 'message', from: 0, message: null };
 
-/**
- * A simulation in which machines run in place, and their effects take place at once. It uses the step cache only to number
- * events. Any error abandons the trial; see `AuditedSimulation`.
- */
 export class InPlaceSimulation extends Simulation implements MessageSink {
   // For `declare`, see simulation.ts.
   declare private readonly stepper: InPlaceStepper;

@@ -1,3 +1,8 @@
+/*
+ * Validates the option `limits`, as in `{ limits: { events: 500 } }`, so that the functions that use it accept the same
+ * ranges.
+ */
+
 import { checkInteger, checkOptionNames } from '../../util/arguments/argument-checks.js';
 
 /** The range of each key of `limits`. */

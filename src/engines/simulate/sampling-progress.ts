@@ -1,3 +1,9 @@
+/*
+ * Adds the time left to the progress reports of one `sample` or `sweep`, and warns if that is long. The "steps" here
+ * are those reports, which the generators of `sample.ts` yield. A *pilot* times a few trials of a point, and discards
+ * their results; `batches/time-forecast.ts` makes the forecast from such timings.
+ */
+
 import { runMuted } from '../../util/side-effects/mute-console.js';
 import { formatCount } from '../../util/text/format-text.js';
 import type { TrialRange } from '../batches/batch-planner.js';
@@ -28,7 +34,6 @@ export interface PilotedJob {
   readonly countLaterTrials: (range: TrialRange, counts: Counts) => number;
 }
 
-/** Adds the time left to the steps of one `sample` or `sweep`, and warns if that is long. */
 export class SamplingProgress {
   /** Whether a machine has failed an audit in a pilot. The job's own trials would then not repeat that audit. */
   isDisputed = false;

@@ -1,3 +1,8 @@
+/*
+ * Decides what happens to each message of a simulation: whether it is duplicated or lost, and when it arrives. It holds
+ * no messages. `simulation.ts` asks it at the moment of sending, and queues the arrival itself.
+ */
+
 import type { Delay } from '../../model/network.js';
 import type { System } from '../../model/system.js';
 import { addTime } from '../../model/time.js';
@@ -8,7 +13,6 @@ import { drawChance, drawFrom, type StreamState } from '../random/random-streams
 /** The arrival time of a message that never arrives. */
 export const LOST = -1;
 
-/** Decides what happens to each message of a simulation: whether it is duplicated or lost, and when it arrives. */
 export class SimulatedNetwork {
   // For `declare`, see simulation.ts.
   declare readonly hasRandomDelays: boolean;

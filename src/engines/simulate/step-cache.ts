@@ -1,3 +1,14 @@
+/*
+ * The table of known steps that makes the simulator and `solve` fast. A *step* gives one node one event. Its result is
+ * the node's next *local state* and its *effects*: the messages, timers and tosses that it asks for. To *intern* a
+ * value is to give it a number, the same for equal values.
+ *
+ * The comment of `StepCache` gives the layout. For example, if local state 5 has `row[5] = 8`, and event 7 has
+ * `column[7] = 2`, their step is at `memo[10]`. If that is 3, the node moves to the local state `next[3]`. If the
+ * effects of result 3 are `[9, ~0]`, the node sends the message that is event 9, and then applies `localEffects[0]`,
+ * such as setting a timer.
+ */
+
 import type { Effect, NodeEvent } from '../../model/event.js';
 import { type RandomDelay, serializeDelay } from '../../model/network.js';
 import { findKeyOrderHandlers, type Local, localStep, UNSTARTED } from '../../model/step/local-step.js';

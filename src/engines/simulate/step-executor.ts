@@ -1,3 +1,13 @@
+/*
+ * Executes the steps of a simulation (`simulation.ts`): from the step cache while steps repeat, and by calling the
+ * handlers while they do not. Either way the result is an entry of `cache`, so the choice affects only speed.
+ * `state-space/cache-policy.ts` makes that choice, and `step-cache.ts` explains the numbers that stand for states,
+ * events and results.
+ *
+ * Without the cache, most steps skip the checks of `localStep`. Some are *spot-checked* instead, for a handler that is
+ * impure or that depends on the order of an object's keys.
+ */
+
 import type { NodeEvent } from '../../model/event.js';
 import { DirectStepper, type EffectSink, isSpotChecked } from '../../model/fast-paths/direct-stepper.js';
 import type { RandomDelay } from '../../model/network.js';
@@ -21,10 +31,6 @@ export interface Lifecycle {
   readonly recover: number;
 }
 
-/**
- * Executes the steps of a simulation: from the step cache while steps repeat, and by calling the handlers while they
- * do not. Either way the result is an entry of `cache`, so the choice affects only speed.
- */
 export class StepExecutor {
   // For `declare`, see simulation.ts.
   declare cache: StepCache;

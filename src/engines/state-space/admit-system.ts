@@ -1,3 +1,9 @@
+/*
+ * The gate through which a user's system enters an engine, so that no engine overlooks a fault that it cannot apply.
+ * `Engine` names an entry in `faults/supported-faults.ts`, and several functions may share one: `run` and `measure` are
+ * admitted as 'sample'.
+ */
+
 import { checkSystem, type System } from '../../model/system.js';
 import { QuestionError } from '../../util/arguments/errors.js';
 import { findDoubts, findOriginal, raiseDoubts } from '../built-ins/changed-copies.js';

@@ -1,3 +1,10 @@
+/*
+ * Decides whether `sample` and `fuzz` cache their steps, which affects only speed. In most protocols steps repeat, and
+ * the miss rate falls. With growing terms, logical clocks or logs they do not, and caching is slower than calling the
+ * handlers. If the miss rate is high and barely falling, caching pauses. It is retried after ever longer pauses,
+ * because a system with many nodes takes long to warm up.
+ */
+
 /** The miss rate is first reviewed after this many misses. The interval then doubles each time. */
 const FIRST_REVIEW = 1024;
 
@@ -7,12 +14,6 @@ const WARMING_UP = 0.85;
 /** A miss that takes this long is dominated by its handler, as when every call crosses into a sandbox. */
 const SLOW_MISS_MS = 0.04;
 
-/**
- * Decides whether `sample` and `fuzz` cache their steps, which affects only speed. In most protocols steps repeat, and
- * the miss rate falls. With growing terms, logical clocks or logs they do not, and caching is slower than calling the
- * handlers. If the miss rate is high and barely falling, caching pauses. It is retried after ever longer pauses,
- * because a system with many nodes takes long to warm up.
- */
 export class CachePolicy {
   private readonly maxMissRate: number;
   /** The steps and misses since the last review, and the number of misses that triggers the next. */

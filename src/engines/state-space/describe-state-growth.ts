@@ -1,11 +1,11 @@
+/*
+ * A heuristic that explains why a search of `explore` or `solve` does not terminate. The usual cause is an unbounded
+ * number in a node's state, such as a term or a log length. It shows as a value that keeps reaching new maxima, up to
+ * the most recently found states.
+ */
+
 import type { Local } from '../../model/step/local-step.js';
 import type { Value } from '../../model/values/value.js';
-
-/*
- * A heuristic that explains why a search does not terminate. The usual cause is an unbounded number in a node's state,
- * such as a term or a log length. It shows as a value that keeps reaching new maxima, up to the most recently found
- * states.
- */
 
 /** A value counts as growing once it has reached this many successive maxima, and more than a count of the nodes can. */
 const MIN_MAXIMA = 4;

@@ -1,3 +1,8 @@
+/*
+ * When a user's handler or property throws during `explore` or `fuzz`, the error alone does not show how the system got
+ * there. This file replays the search's moves (`replay.ts`), and attaches the resulting run to the error.
+ */
+
 import { isPossibleFace, type NodeEvent, type Toss } from '../../model/event.js';
 import { getFailedCalls, type Local, localStep, UNSTARTED } from '../../model/step/local-step.js';
 import type { System } from '../../model/system.js';

@@ -1,3 +1,14 @@
+/*
+ * An `Execution` is one run of a system, changed in place by moves (`moves.ts`). It has no clock and no policy, and
+ * does not check that a move is enabled. Its owner, such as `fuzz` or the shrinker, picks each move. A `Driver`
+ * supplies the results of tosses, and hears of each new message and timer. The steps are those of `localStep`, through
+ * `transition-cache.ts`.
+ *
+ * Each move has a *tag*, and a message's *cause* is the tag of the move that sent it. If the move with tag 4 sends a
+ * message, the move that delivers it has the cause 4. That helps the shrinker to find the message again after deleting
+ * earlier moves has changed its contents.
+ */
+
 import type { Effect, Toss } from '../../model/event.js';
 import type { End } from '../../model/system.js';
 import { ProtocolError } from '../../util/arguments/errors.js';
@@ -40,10 +51,6 @@ export interface Driver {
 
 const NO_MESSAGES: readonly Pending[] = [];
 
-/**
- * One run of a system, changed in place by the moves of `replay`. It has no clock and no policy, and does not check that
- * a move is enabled. Its steps are those of `localStep`, through a cache.
- */
 export class Execution {
   readonly cache: TransitionCache;
   readonly locals: CachedLocal[];

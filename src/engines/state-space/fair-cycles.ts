@@ -1,3 +1,9 @@
+/*
+ * Searches a finished graph of states for a run that goes on for ever without ignoring any event that stays enabled. A
+ * cycle that merely never delivers some message does not count. `explore` uses this to refute liveness, and `bivalence`
+ * to find a run that never decides.
+ */
+
 import { stronglyConnectedComponents } from '../../util/algorithms/strongly-connected-components.js';
 import { SearchTree } from './search-tree.js';
 

@@ -1,3 +1,8 @@
+/*
+ * Records what the handlers did in the transitions that a search took. When `explore` or `fuzz` has ended, it derives
+ * its coverage and some warnings from this, such as that no node ever decided.
+ */
+
 import type { HandlerCall } from '../../model/step/local-step.js';
 import type { Value } from '../../model/values/value.js';
 
@@ -9,7 +14,6 @@ export interface Traffic {
 
 export const typeOf = (message: Value): string => (message as { readonly type: string }).type;
 
-/** What the handlers did in the transitions that a search took. Coverage and warnings are derived from it. */
 export class Activity {
   /** For each node, the handlers that ran. */
   readonly ran: readonly Set<string>[];

@@ -1,3 +1,14 @@
+/*
+ * Describes what each single node can do, for the searches that visit every state, such as `explore`. They combine
+ * these *local* transitions into global ones, as `successors.ts` does. A global state is then only a few integers: the
+ * numbers that `Behaviour` gives to local states and to *pending events*, which are messages in flight and running
+ * timers.
+ *
+ * There is no time or chance here: a timer has no length, and a toss branches. If a handler tosses a coin and sends the
+ * result, its event has two transitions, one with `faces: [0]` and one with `faces: [1]`, and each has its own message
+ * in `sends`.
+ */
+
 import { type Effect, isPossibleFace, type NodeEvent, type Toss } from '../../model/event.js';
 import { type HandlerCall, type Local, localStep, UNSTARTED } from '../../model/step/local-step.js';
 import type { System } from '../../model/system.js';

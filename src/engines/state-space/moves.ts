@@ -1,3 +1,12 @@
+/*
+ * A *move* is one thing that can happen next in a search, such as a delivery, a timeout or a crash. Counterexamples and
+ * games are lists of moves, which `replay.ts` turns into runs.
+ *
+ * Users see a `Move`. An exhaustive search stores a compact `EncodedMove` instead, whose numbers are those of
+ * `local-transitions.ts`. The crash of node 2 has the code 1 + 8 × 2 = 17. If pending event 5 is a message, its
+ * delivery has the code 3 + 8 × 5 = 43.
+ */
+
 import type { System } from '../../model/system.js';
 import { canonicalJson, type Value } from '../../model/values/value.js';
 import { checkArray, formatValue } from '../../util/arguments/argument-checks.js';

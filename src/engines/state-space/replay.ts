@@ -1,3 +1,9 @@
+/*
+ * Turns a list of moves (`moves.ts`) into a `Run` that diagrams can show, and rejects a move that is impossible. The
+ * games are built on it, and the searches confirm their counterexamples with it. It takes each step with `localStep`
+ * and uses none of their caches, so a mistake in those cannot produce an impossible run.
+ */
+
 import { type Effect, isPossibleFace, type NodeEvent, type Toss } from '../../model/event.js';
 import { type Local, type LocalStep, localStep, UNSTARTED } from '../../model/step/local-step.js';
 import type { End, System } from '../../model/system.js';

@@ -1,3 +1,14 @@
+/*
+ * The successor function of an asynchronous system, on plain objects: `StateSpace.moves` lists what can happen in a
+ * state, and `apply` computes the result. `possibleMoves`, `bivalence`, the game's hints and the liveness check of
+ * `explore` use it. The WebAssembly loop of `explore` implements the same relation much faster, but keeps no
+ * transitions.
+ *
+ * A state consists of the numbers that `local-transitions.ts` assigns. In
+ * `{ locals: [2, 1], budgets: [1, 0, 0, 0], pending: [{ event: 0, copies: 2 }] }`, node 0 is in its local state 2 and
+ * node 1 in its local state 1, one more message may be lost, and two copies of message 0 are in flight.
+ */
+
 import { countSharedCrashes, type FaultRules, isReserved } from './fault-rules.js';
 import {
   type Behaviour,
@@ -46,10 +57,6 @@ export const DUPLICATIONS = 1;
 export const CRASHES = 2;
 export const RECOVERIES = 3;
 
-/**
- * The successor function of an asynchronous system, on plain objects: `moves` lists what can happen in a state, and `apply`
- * computes the result. The WebAssembly loop of `explore` implements the same relation much faster, but keeps no transitions.
- */
 export class StateSpace {
   readonly behaviour: Behaviour;
   private readonly rules: FaultRules;

@@ -1,3 +1,14 @@
+/*
+ * Memoizes local steps for engines that follow one run at a time through `execution.ts`, such as `fuzz` and the
+ * shrinker. Unlike `Behaviour` (`local-transitions.ts`), it keeps timer lengths, does not enumerate tosses and has a
+ * bounded size. A miss usually calls the handler once, without the checks of `localStep`, so callers spot-check with
+ * `verify`.
+ *
+ * The cache is a graph of objects. Equal local states of a node are one `CachedLocal`, and equal events are one
+ * `AddressedEvent`. So a hit is a single look-up by identity, `before.transitions.get(event)`, and its result already
+ * holds the objects for the next state and for the messages that the step sends.
+ */
+
 import { type Effect, handlerName, type NodeEvent } from '../../model/event.js';
 import { CopyingStepper } from '../../model/fast-paths/copying-stepper.js';
 import type { DirectStepper } from '../../model/fast-paths/direct-stepper.js';
@@ -63,10 +74,6 @@ const MAX_MISS_RATE = 0.15;
 
 const NO_KINDS: readonly EventKind[] = [];
 
-/**
- * Memoizes local steps for engines that follow one run at a time. Unlike `Behaviour`, it keeps timer lengths, does not
- * enumerate tosses and has a bounded size. A miss usually calls the handler once, so callers spot-check with `verify`.
- */
 export class TransitionCache {
   readonly system: System;
   readonly events: EventTable;

@@ -1,3 +1,9 @@
+/*
+ * Implements `sweep`. A *grid* gives one or more values for each parameter, and each combination of them is a *point*.
+ * `build-point.ts` builds the system of a point, `simulate/sample.ts` samples all points as one job, and this file
+ * assembles the result.
+ */
+
 import { extractKeyOrderWarning } from '../../model/step/key-order-check.js';
 import type { Parameters, System } from '../../model/system.js';
 import { drainVisibly } from '../../util/algorithms/drain-generator.js';

@@ -1,3 +1,9 @@
+/*
+ * `compare` adds the traitors and crashes of its grid to a protocol itself. If the user's function reads the parameter
+ * `traitors` or `crashed` and also makes that many nodes faulty, the faults are applied twice. `plan-lines.ts` calls
+ * this test before the search, in order to warn of that.
+ */
+
 import type { System } from '../../../model/system.js';
 import type { Run } from '../../results/run-record.js';
 import { probe } from '../../simulate/check-setup.js';

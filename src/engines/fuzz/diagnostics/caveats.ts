@@ -1,3 +1,9 @@
+/*
+ * Finds reasons to distrust a search of `fuzz` that has found no violation. For example, `consistency` passes trivially
+ * if no node ever decides. `fuzz` calls `findCaveats` after the search. The exact search and the searches in
+ * `worst-case/` reuse parts of this file.
+ */
+
 import { formatList } from '../../../util/text/format-text.js';
 import type { PurityMonitor } from '../../explore/diagnostics/purity-monitor.js';
 import { isAgreement, obedience, type Property, unanimity, validity } from '../../properties/properties.js';

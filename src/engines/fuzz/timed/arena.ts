@@ -1,3 +1,14 @@
+/*
+ * Holds what all timed runs of a search share (see `timed-runner.ts`), above all one cache of steps. It also catches a
+ * handler that signs with another node's key.
+ *
+ * The runs differ in their casts: a node can be a traitor, or be loyal with any of the values as its input. So the
+ * cache has several *variants* of the system, and each node of a run takes its steps in one of them. With the values
+ * [0, 1], variant 0 is the system itself, in variant 1 all nodes are silent, and in variants 2 and 3 all have the input
+ * 0 or 1. If the system's own inputs are [0, 0, 0], the cast `{ traitors: [2], inputs: [0, 1, 0] }` has the variants
+ * [0, 3, 1].
+ */
+
 import { handlerName } from '../../../model/event.js';
 import { type SignatureWatcher, watchSignatures } from '../../../model/signature-log.js';
 import { localStep, UNSTARTED } from '../../../model/step/local-step.js';
@@ -26,7 +37,6 @@ const FIRST_VALUE_VARIANT = 2;
 /** The systems for this many sets of traitors are kept. */
 const MAX_SYSTEMS = 256;
 
-/** What all timed runs of a search share: a node can be a traitor, or be loyal with any of the values as its input. */
 export class Arena implements SignatureWatcher {
   readonly problem: Problem;
   readonly model: TimedModel;

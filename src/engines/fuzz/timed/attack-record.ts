@@ -1,3 +1,9 @@
+/*
+ * Keeps facts about an attack for which the public type `Run` has no fields. The timed search of `fuzz`, the exact
+ * search and the game in rounds store a record for a run that they return, and the figures and explanations look it up
+ * later.
+ */
+
 import type { System } from '../../../model/system.js';
 import type { Value } from '../../../model/values/value.js';
 import { markAsCache } from '../../../util/algorithms/memoize.js';

@@ -1,3 +1,13 @@
+/*
+ * Keeps the beginnings of timed runs that have reached something new (see `situation.ts`), so that `timed-runner.ts`
+ * can continue them differently, as Go-Explore does. An attack that takes several views is too unlikely to be drawn at
+ * once, but each of its views is not.
+ *
+ * No state is saved. Each epoch of a run (see `plan.ts`) draws from a numbered random stream, so a beginning is just a
+ * list of those numbers. Run 3 uses the streams 192, 193, 194, and so on. If run 7 draws the beginning [192, 193], it
+ * repeats two epochs of run 3, and then goes on with a stream of its own, 450.
+ */
+
 import type { Random } from '../../random/random.js';
 import type { Summary } from './situation.js';
 
@@ -27,10 +37,6 @@ const FAMILIAR_VISITS = 4;
 /** The share of runs that start afresh. The others continue from before a decision or after one, in equal parts. */
 const FRESH_SHARE = 0.4;
 
-/**
- * Keeps the beginnings of runs that have reached something new, to be continued differently, as Go-Explore does. An attack that
- * takes several views is too unlikely to be drawn at once, but each of its views is not.
- */
 export class Corpus {
   private readonly entries = new Map<string, Entry>();
 

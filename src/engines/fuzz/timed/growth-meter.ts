@@ -1,3 +1,12 @@
+/*
+ * Measures how much single steps add to a run after a traitor has sent a large number. This reveals a handler that
+ * stores or sends something for every number up to that one.
+ *
+ * `TimedRunner.climb` repeats such a run with ever larger numbers, the *rungs* (`RUNGS` in `malformations.ts`), and
+ * compares the meters. If a handler fills a log up to the slot in a message, it adds about 100 entries on the first
+ * rung and about 2,000 on the second. The search then warns, and sends no larger number.
+ */
+
 import type { Value } from '../../../model/values/value.js';
 import type { AddressedEvent, CachedLocal } from '../../state-space/transition-cache.js';
 import { isLeaf } from './message-parts.js';
@@ -6,10 +15,6 @@ import { getMessage, type TimedRun } from './timed-run.js';
 /** About a quarter of the step to the second rung, and far more than a step of a loyal node usually adds. */
 const SUSPICIOUS_GROWTH = 500;
 
-/**
- * Measures how much single steps add to a run after a traitor has sent a large number. This reveals a handler that stores or
- * sends something for every number up to that one.
- */
 export class GrowthMeter {
   /** The most messages and timers that one step has created, or the most items that it has added to a list or record. */
   private largest = 0;

@@ -1,3 +1,12 @@
+/*
+ * Decides which properties a timed run settles, both during the search (`timed-runner.ts`) and for each edited run that
+ * `shrink-script.ts` tries. `../runner.ts` defines "settles", and `../healed-phase.ts` defines rest and the bound.
+ *
+ * The bound for liveness counts only while the run is *calm*: the global stabilization time has passed, and so has the
+ * last fault or planned restart. The count begins again after a further fault, and when another liveness property turns
+ * false.
+ */
+
 import { drain } from '../../../util/algorithms/drain-generator.js';
 import { evaluatePredicate, type Property } from '../../properties/properties.js';
 import type { Problem } from '../../question/problem.js';

@@ -1,9 +1,14 @@
+/*
+ * Plays the traitors of a timed run if the user has listed their messages, as in
+ * `faults: { byzantine: { 2: [{ type: 'Order' }] } }`. They send only those, at random times, to random loyal nodes.
+ * With `byzantine: 1`, `timed-runner.ts` uses `traitors.ts` instead, which invents the messages.
+ */
+
 import { TRAITOR_DELAY } from './delays.js';
 import type { NetworkObserver } from './network-adversary.js';
 import type { TimedEvent } from './timed-run.js';
 import type { TraitorContext } from './traitors.js';
 
-/** Traitors that send only the messages that the user has listed for them. */
 export class ListedTraitors implements NetworkObserver {
   readonly steps = 0;
   readonly hasMalformed = false;

@@ -1,3 +1,9 @@
+/*
+ * Searches, for `traitors.ts`, for malformed messages that a loyal node accepts. `malformations.ts` supplies the edits,
+ * such as a missing field or a negative number. Most results are rejected, or have the effect of a well-formed message,
+ * so each is first tried on a copy of a receiver. `growth-meter.ts` explains the rungs on which a large number climbs.
+ */
+
 import { deepEqual, type Value } from '../../../model/values/value.js';
 import type { Random } from '../../random/random.js';
 import { applyMalformation, type Malformation, Malformations } from './malformations.js';
@@ -22,10 +28,6 @@ const MAX_PROBES = 24;
 const FREE_PROBES = 100;
 const STEPS_PER_PROBE = 3;
 
-/**
- * Searches for malformed messages that a loyal node accepts. Most are rejected, or have the effect of a well-formed message,
- * so each is first tried on a copy of a receiver.
- */
 export class MalformedLies {
   readonly malformations: Malformations;
   private readonly profile: ProtocolProfile;

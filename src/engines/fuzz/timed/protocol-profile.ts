@@ -1,3 +1,14 @@
+/*
+ * The adversary of a timed search knows nothing about the protocol. So before its first attack, `timed-runner.ts` has
+ * it watch a few runs without lies, called *samples* here, and sum them up in a *profile*: which messages exist, which
+ * of their fields carry the value to agree on, and how long a run takes.
+ *
+ * For example, if the first message is `{ type: 'Vote', round: 1, bit: 0 }` when all inputs are 0, and
+ * `{ type: 'Vote', round: 1, bit: 1 }` when all are 1, then `bit` carries the value and `round` does not.
+ *
+ * Traitors *recite* when they repeat the messages of these runs, round by round; see `Plan.recites`.
+ */
+
 import type { Toss } from '../../../model/event.js';
 import { getTypicalDelay } from '../../../model/network.js';
 import { holdsSignature } from '../../../model/signature-formats.js';

@@ -1,3 +1,14 @@
+/*
+ * Keeps traitors from forging. They may send a string with a signature in it only if they have received that string, or
+ * made it with their own keys. `traitors.ts` passes each altered message with signatures through `repair`, and then
+ * through `censor`.
+ *
+ * Suppose that a signed vote for 0 has been changed into a vote for 1. `repair` replaces its signature with the
+ * placeholder '§0§', and calls the receiver's handler, which asks `isSignedBy(3, 'vote 1', '§0§')`. Now the gate knows
+ * which signature is wanted. It fills that in if node 3 is a traitor, or if the traitors have received it. Otherwise
+ * the old signature stays.
+ */
+
 import { holdsSignature, isSignature } from '../../../model/signature-formats.js';
 import { watchSignatures } from '../../../model/signature-log.js';
 import type { Value } from '../../../model/values/value.js';
@@ -9,10 +20,6 @@ const NO_SIGNATURE = 'forged';
 
 const PLACEHOLDER = /§(\d+)§/g;
 
-/**
- * Keeps traitors from forging. They may send a string with a signature in it only if they have received that string, or
- * made it with their own keys.
- */
 export class SignatureGate {
   private readonly traitors: readonly number[];
   private readonly known = new Set<string>();

@@ -1,3 +1,13 @@
+/*
+ * Tracks what has been said in a timed run, by loyal nodes and by twins (`twins.ts`). What a twin says, its traitor
+ * could say. `timed-runner.ts` uses this to notice that a run brings nothing new, and to describe the ends of its
+ * epochs to `corpus.ts`. `plan.ts` defines epochs and waves.
+ *
+ * A *statement* is a type of message together with the value for which it speaks (`stances.ts`). Suppose that two of
+ * three loyal nodes have sent a `Vote` for value 0, the third a `Vote` for value 1, and a twin a `Commit` for value 1.
+ * The description is then '0 Vote some,1 Commit twins,1 Vote some', and the score is 1 + 2 + 1 = 4.
+ */
+
 import type { AddressedEvent } from '../../state-space/transition-cache.js';
 import type { Stances } from './stances.js';
 import { getMessage, type Message, type TimedRun } from './timed-run.js';
@@ -17,7 +27,6 @@ const DECISION = '';
 /** What a statement adds to the score, by who has made it. A secret is the best weapon; what all have said is settled. */
 const WEIGHTS = { twins: 2, some: 1, all: 0 };
 
-/** What has been said in a run, by loyal nodes and by twins. What a twin says, its traitor could say. */
 export class Situation {
   /** The number of waves of long timeouts since something was said for the first time, or a further node decided. */
   idleWaves = 0;

@@ -1,3 +1,12 @@
+/*
+ * Recognizes the values to agree on in messages, so that the adversary of a timed run can tell which messages help
+ * which value. It finds them in the fields that are known to carry them (see `protocol-profile.ts`), and as strings
+ * that occur in the fault-free run of only one value, such as its digest.
+ *
+ * If the values are ['a', 'b'] and the field `value` carries them,
+ * `{ type: 'Propose', value: 'b', proof: [{ value: 'a' }] }` has the stance `{ value: 1, mentions: [1, 0] }`.
+ */
+
 import { holdsSignature } from '../../../model/signature-formats.js';
 import { deepEqual, type Value } from '../../../model/values/value.js';
 import { type Container, findStrings, isIndex, isLeaf, listParts, replaceAt } from './message-parts.js';
@@ -11,7 +20,6 @@ export interface Stance {
   readonly mentions: readonly number[];
 }
 
-/** Recognizes the values in messages: in the fields that are known to carry them, and as strings such as their digests. */
 export class Stances {
   private readonly values: readonly Value[];
   private readonly valueFields: ReadonlySet<string>;

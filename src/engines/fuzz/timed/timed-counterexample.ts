@@ -1,3 +1,12 @@
+/*
+ * Turns a witness of a timed search (see `../runner.ts`) into the counterexample that `fuzz` reports, once the search
+ * has ended. It first tries some further runs, the *rivals*, and shrinks the shortest.
+ *
+ * A timed witness has a *script*: its cast, its tosses and the adversary's choices, from which the run can be repeated
+ * (`shrink-script.ts`). To *audit* a script is to check that its run keeps to the timing and forges no signature
+ * (`audit.ts`).
+ */
+
 import type { System } from '../../../model/system.js';
 import { runMuted } from '../../../util/side-effects/mute-console.js';
 import type { Property } from '../../properties/properties.js';

@@ -1,3 +1,11 @@
+/*
+ * A `TimedRun` adds a clock and a queue of events to an execution (`state-space/execution.ts`). A *controller* chooses
+ * its schedule, and the run records these choices, so that they can be edited and repeated. During a search the
+ * controller is `network-adversary.ts`. `protocol-profile.ts` and `shrink-script.ts` have controllers of their own.
+ *
+ * A traitor's node is silent here. Its messages enter from outside, through `lie`.
+ */
+
 import type { Toss } from '../../../model/event.js';
 import type { Delay } from '../../../model/network.js';
 import { countSendsBeforeDecision, type Local, localStep } from '../../../model/step/local-step.js';
@@ -61,7 +69,6 @@ interface Entry {
 /** At equal times, the controller's actions come first, and then the events in the order of their creation. */
 const FIRST_ACTION_RANK = -(2 ** 30);
 
-/** An execution with a clock. A controller chooses its schedule, and the run records these choices. */
 export class TimedRun implements Driver {
   readonly arena: Arena;
   readonly cast: Cast;

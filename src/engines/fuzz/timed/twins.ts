@@ -1,3 +1,15 @@
+/*
+ * Runs the twins of all traitors of a timed run. A *twin* is a copy of the loyal role under a traitor's id. The twins
+ * of one traitor usually have different inputs, and hear different parts of what it hears. So they produce messages
+ * that are valid but contradict each other, although the search does not know the protocol: a leader's two twins, with
+ * the inputs 0 and 1, each propose their own.
+ *
+ * Twins send nothing themselves: `traitors.ts` decides who gets their messages. `plan.ts` defines worlds, sides and
+ * partisans.
+ *
+ * Source: S. Bano et al., "Twins: BFT systems made robust" (2021).
+ */
+
 import type { Effect } from '../../../model/event.js';
 import { freezeChanges } from '../../../model/values/freeze-canonical.js';
 import { deepEqual } from '../../../model/values/value.js';
@@ -36,11 +48,6 @@ interface TwinContext {
 const FREE_TWIN_STEPS = 1_000;
 const TWIN_STEPS_PER_STEP = 10;
 
-/**
- * The twins of all traitors of a run. They have different inputs, and hear different parts of what their traitor hears.
- *
- * Source: S. Bano et al., "Twins: BFT systems made robust" (2021).
- */
 export class Twins {
   private readonly context: TwinContext;
   private readonly byNode = new Map<number, Twin[]>();
