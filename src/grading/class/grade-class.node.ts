@@ -13,6 +13,7 @@ import { checkWorksheets } from '../feedback/fill-worksheet.node.js';
 import {
   compareNames,
   type FileReport,
+  type FileResult,
   type Gradebook,
   type GradebookRow,
   listSources,
@@ -37,6 +38,7 @@ import {
   parseEarlierGrades,
   type RecordedGrade,
 } from '../record/changed-grades.js';
+import { createHeirFinder } from '../record/follow-renames.js';
 import { locateMarkRecord, MarkRecord } from '../record/mark-record.node.js';
 import { recallAttempts, recordFiles } from '../record/recorded-files.node.js';
 import { deriveFiles } from '../record/upgrade-record.node.js';
@@ -56,9 +58,8 @@ import { linkWorksheet } from '../submissions/moodle-assignments.node.js';
 import { findRetired } from '../submissions/workbook-editions.js';
 import type { Warn } from '../text/read-text.node.js';
 import { listClassRemedies } from './class-remedies.js';
-import { createHeirFinder } from './follow-renames.js';
 import { forgetWork } from './forget-work.node.js';
-import { type FileResult, gradeFiles } from './grade-files.node.js';
+import { gradeFiles } from './grade-files.node.js';
 import { GradeInputs } from './grade-inputs.node.js';
 import { keepFinalGrades } from './keep-final-grades.js';
 import { allowForTeammates, createCopyMatcher, readHandoutCopies } from './match-copies.node.js';
@@ -206,7 +207,7 @@ export async function gradeClass(folder: string, options: ClassOptions): Promise
     warn(`${path} is used instead of ${usual}, whose marks and extensions do not count in this run.`);
   const { selection } = found;
   const isSelected = (notebook: string): boolean => selection?.includes(notebook) ?? true;
-  record.followRenames(createHeirFinder(record.history.grades, found));
+  record.followRenames(createHeirFinder(record.history.grades, found.students, found.origins));
   const readRows = (): Override[] =>
     path === undefined ? [] : readOverrides(path, { ...found, course, record, isSelected, timeZone, warn });
   let overrides = readRows();

@@ -3,7 +3,7 @@ import { type FileCell, parseNotebookCells } from '../../jupyter/parse-ipynb.js'
 import { chooseWorkerCount } from '../../util/resources/worker-count.js';
 import type { CourseChecks } from '../cells/find-assignments.js';
 import { describeFailure } from '../downloads/list-files.node.js';
-import type { Attempt } from '../gradebook/gradebook.js';
+import type { FileResult } from '../gradebook/gradebook.js';
 import { gradeNotebook, pickBestGrades } from '../grader/grade-notebook.node.js';
 import { fingerprintGrader } from '../grader/grader-fingerprint.node.js';
 import type { Journal } from '../grader/journal.node.js';
@@ -17,9 +17,6 @@ import type { Warn } from '../text/read-text.node.js';
 import { isSimilarName } from '../text/student-names.js';
 import { findFailedSolutions, withholdGrade } from './check-solutions.node.js';
 import type { CopyMatcher } from './match-copies.node.js';
-
-/** A notebook's attempts, or why it could not be read. */
-export type FileResult = readonly Attempt[] | string;
 
 export interface GradeFilesOptions {
   readonly course: CourseChecks;

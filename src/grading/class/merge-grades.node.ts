@@ -7,6 +7,7 @@ import { stripExtension } from '../downloads/file-names.js';
 import {
   awaitsMark,
   compareNames,
+  type FileResult,
   formatAnswerKey,
   type GradebookRow,
   isPending,
@@ -33,7 +34,6 @@ import type { Handout } from '../submissions/handouts.node.js';
 import { hasAssignment } from '../submissions/identify-notebook.js';
 import { listRequired, numberAssignments, wasCopiedWithout } from '../submissions/workbook-editions.js';
 import type { Warn } from '../text/read-text.node.js';
-import type { FileResult } from './grade-files.node.js';
 import type { KeptAssignment } from './retired-assignments.js';
 import type { ClassSurvey } from './survey-class.node.js';
 

@@ -56,6 +56,9 @@ export type Lateness = Pick<CourseGrade, 'late' | 'lateUnknown'>;
 /** The grade of an answer in one file, before overrides and penalties. */
 export type Attempt = Omit<GradebookRow, 'student' | 'notebook'>;
 
+/** A notebook's attempts, or why it could not be read. */
+export type FileResult = readonly Attempt[] | string;
+
 export interface GradeChange extends Pick<GradebookRow, 'student' | 'notebook' | 'id' | 'assignment'> {
   readonly before: number | 'no grade';
   readonly after: number | 'open' | 'no grade';

@@ -3,11 +3,10 @@
  * vouches only for the versions that were there when it was first graded.
  */
 import { groupBy } from '../../util/algorithms/collections.js';
-import type { FileResult } from '../class/grade-files.node.js';
-import type { ClassSurvey } from '../class/survey-class.node.js';
-import type { Attempt, LoggedRun } from '../gradebook/gradebook.js';
+import type { Attempt, FileResult, LoggedRun } from '../gradebook/gradebook.js';
 import { listAnswerDependencies } from '../gradebook/marked-figures.js';
 import { listFigures, listFingerprints } from '../gradebook/review.js';
+import type { Student } from '../roster/identify-students.node.js';
 import { getChecksum, listWork, type Submission } from '../submissions/find-submissions.node.js';
 import { fingerprint } from '../text/fingerprint.node.js';
 
@@ -25,6 +24,13 @@ export interface LoggedTime {
   readonly run: number;
 }
 
+/** Who handed in what. */
+interface ClassWork {
+  readonly students: readonly Student<Submission>[];
+  /** For each recorded file, by its present path, the names under which it has been graded. */
+  readonly origins: ReadonlyMap<string, { readonly owners: readonly string[] }>;
+}
+
 /** Stands for all runs of releases that kept no log. */
 const BEFORE_LOG = 0;
 
@@ -40,7 +46,7 @@ export class GradingLog {
   /** @param wasShown whether the previous results had the student's answer */
   constructor(
     stored: readonly LoggedRun[],
-    { students, origins }: Pick<ClassSurvey, 'students' | 'origins'>,
+    { students, origins }: ClassWork,
     results: ReadonlyMap<Submission, FileResult>,
     wasShown: (student: string, file: Submission, attempt: Attempt) => boolean,
   ) {

@@ -4,7 +4,6 @@ import { upgradeId } from '../../assignments/editions/editions.js';
 import { isRecord } from '../../util/arguments/argument-checks.js';
 import { ArgumentError } from '../../util/arguments/errors.js';
 import { writeFileAtomically } from '../../util/files/atomic-write.node.js';
-import type { HeirFinder } from '../class/follow-renames.js';
 import { formatAnswerKey, type LoggedRun, type RecordedTotal } from '../gradebook/gradebook.js';
 import {
   addDependencies,
@@ -19,6 +18,7 @@ import { formatRowKey, type Override, parseRowKey, type RowTarget } from '../set
 import { isUnplacedFingerprint } from '../text/fingerprint.node.js';
 import { readText, type Warn } from '../text/read-text.node.js';
 import type { RecordedGrade } from './changed-grades.js';
+import type { HeirFinder } from './follow-renames.js';
 import type { RecordedFile } from './recorded-files.node.js';
 
 /** Format 1 has numbers in place of the ids of built-in assignments. */

@@ -4,7 +4,7 @@
  */
 import { distinct, groupBy } from '../../util/algorithms/collections.js';
 import type { Origin } from '../downloads/find-origins.js';
-import { type Attempt, type GradebookRow, listSources } from '../gradebook/gradebook.js';
+import { type Attempt, type FileResult, type GradebookRow, listSources } from '../gradebook/gradebook.js';
 import type { AnswerVersion, ShownCell } from '../gradebook/review.js';
 import type { Student } from '../roster/identify-students.node.js';
 import {
@@ -200,7 +200,7 @@ function mapVersions(
 export function recordFiles(
   students: readonly Student<Submission>[],
   { origins, replaced }: Omit<RecalledFiles, 'files'>,
-  results: ReadonlyMap<Submission, readonly Attempt[] | string>,
+  results: ReadonlyMap<Submission, FileResult>,
   grades: readonly GradebookRow[],
 ): RecordedFile[] {
   const sources = groupBy(

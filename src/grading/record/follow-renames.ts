@@ -1,8 +1,10 @@
 /* A roster may rename a student, or replace a group with its members. What is on record follows them. */
 
 import { distinct, groupBy } from '../../util/algorithms/collections.js';
-import type { RecordedGrade } from '../record/changed-grades.js';
-import type { ClassSurvey } from './survey-class.node.js';
+import type { Student } from '../roster/identify-students.node.js';
+import type { Submission } from '../submissions/find-submissions.node.js';
+import type { RecordedGrade } from './changed-grades.js';
+import type { RecalledFiles } from './recorded-files.node.js';
 
 /** Returns the names under which a student's records for a notebook belong now. */
 export type HeirFinder = (student: string, notebook: string) => readonly string[];
@@ -10,7 +12,8 @@ export type HeirFinder = (student: string, notebook: string) => readonly string[
 /** A name that nobody has now passes to the owners of its graded files, or else to the one student who formerly had it. */
 export function createHeirFinder(
   earlier: readonly RecordedGrade[],
-  { students, origins }: Pick<ClassSurvey, 'students' | 'origins'>,
+  students: readonly Student<Submission>[],
+  origins: RecalledFiles['origins'],
 ): HeirFinder {
   const present = new Set(students.map(({ name }) => name));
   const owners = groupBy(
