@@ -1,6 +1,16 @@
 /**
- * Recognizes the student's copies of released notebooks, whoever has renamed them. Merging two different notebooks does more
- * harm than a second copy does, so sheets that merely come from one template must not count as the same.
+ * Recognizes the student's copies of released notebooks, whoever has renamed them, so that an update merges each release into
+ * the right file. Merging two different notebooks does more harm than a second copy does, so sheets that merely come from one
+ * template must not count as the same.
+ *
+ * The less the names agree, the more cells must be equal. Suppose that a student has `sheet-1`, with ten cells and no assignments,
+ * and that a release has the same title and seven of those cells, and three others. Its name then decides:
+ *
+ *   sheet-1, sheet-1-v2, raft   same        it is merged into the student's copy
+ *   sheet-2                     similar     it may be next week's, so it gets a copy of its own, and the student is told
+ *   sheet-1-solutions           different   it gets a copy of its own
+ *
+ * `readIdentity` describes a notebook, `compareIdentities` judges one pair, and `findRelease` chooses among several releases.
  */
 
 import { getSource, type Notebook } from '../jupyter/notebook.js';
@@ -12,13 +22,17 @@ import { getBaseOf, getStampedBase, isOlderRelease, readStamp, type Stamp } from
 export interface Identity {
   /** The file's path, with `/` as separator. */
   readonly path: string;
+  /** The record of its release, from its metadata: the version, the cells and the name. */
   readonly stamp: Stamp | undefined;
   /** The name under which a course released it. */
   readonly courseName: unknown;
   /** The first heading. */
   readonly title: string | undefined;
+  /** The ids of the cells as they were released. */
   readonly ids: ReadonlySet<string>;
+  /** The hashes of those cells' texts. They come from the stamp, if there is one, so the student's edits do not change them. */
   readonly fingerprints: ReadonlySet<string>;
+  /** The assignments that its cells state or answer. */
   readonly assignments: ReadonlySet<string>;
 }
 
@@ -49,66 +63,110 @@ export const normalizeName = (path: string): string =>
     .toLowerCase()
     .replace(/( ?\(\d+\))*\.ipynb$/, '');
 
-/** Returns the share of the larger set that both have. */
-const measureOverlap = (a: ReadonlySet<string>, b: ReadonlySet<string>): number =>
-  [...a].filter((item) => b.has(item)).length / Math.max(a.size, b.size, 1);
-
-/** The share of equal cells at which two notebooks are the same, whatever their names suggest. */
-const NEARLY_ALL = 0.8;
-
-/** Judges whether a file is a copy of a release. */
-export function compareIdentities(copy: Identity, release: Identity): 'same' | 'similar' | 'different' {
-  if (copy.stamp?.course && !release.stamp?.course) return 'different';
-  if (copy.stamp?.version === release.stamp?.version || isOlderRelease(release.stamp, copy.stamp))
-    return 'same';
-  const texts = measureOverlap(copy.fingerprints, release.fingerprints);
-  const ids = measureOverlap(copy.ids, release.ids);
-  const hasAssignments = copy.assignments.size > 0 && release.assignments.size > 0;
-  const assignments = measureOverlap(copy.assignments, release.assignments);
-  if (hasAssignments && assignments === 0) return texts >= NEARLY_ALL ? 'similar' : 'different';
-
-  const isSameInCourse = copy.courseName !== undefined && copy.courseName === release.courseName;
-  const names = isSameInCourse ? 'equal' : compareNames(copy.stamp?.name ?? copy.path, release.path);
-  const isSame = {
-    equal: texts > 0 || ids >= 0.5 || assignments > 0,
-    extended: texts >= 0.5 || (texts > 0 && ids > 0.5) || assignments > 0.5,
-    unrelated: texts >= 2 / 3 || (texts >= 0.5 && assignments > 0.5),
-    renumbered: texts >= NEARLY_ALL || (texts >= 0.5 && assignments > 0.5),
-    solution: false,
-  }[names];
-  // Short sheets from one template share most of their cells, and differ in name, title and questions.
-  const mayBeAnother = names !== 'equal' && copy.title !== release.title && assignments <= 0.5;
-  if (isSame) return mayBeAnother ? 'similar' : 'same';
-  return names !== 'solution' && (texts >= 0.5 || assignments > 0.5) ? 'similar' : 'different';
+/** How much of each feature two notebooks have in common, as a share from 0 to 1. */
+interface Overlap {
+  /** Cells with equal text. */
+  readonly texts: number;
+  /** Cells with equal ids. This is weaker evidence, because ids may be generated or renumbered. */
+  readonly ids: number;
+  readonly assignments: number;
 }
 
-/** `sheet` is extended by `01-sheet` and `sheet-v2`, but renumbered by `sheet-2`, which may be next week's. */
-function compareNames(
-  copy: string,
-  release: string,
-): 'equal' | 'extended' | 'renumbered' | 'solution' | 'unrelated' {
-  const split = (name: string): string[] => normalizeName(name).match(/\bv\d+|\p{L}+|\d+/gu) ?? [];
-  const [before, after] = [split(copy), split(release)];
+const measureOverlap = (copy: Identity, release: Identity): Overlap => ({
+  texts: measureShare(copy.fingerprints, release.fingerprints),
+  ids: measureShare(copy.ids, release.ids),
+  assignments: measureShare(copy.assignments, release.assignments),
+});
+
+/** Returns the share of the larger set that both have. */
+const measureShare = (a: ReadonlySet<string>, b: ReadonlySet<string>): number =>
+  [...a].filter((item) => b.has(item)).length / Math.max(a.size, b.size, 1);
+
+// The shares of equal cells that are required as the names give more reason for doubt.
+
+/** Enough if one name extends the other. It is also where two notebooks begin to count as similar. */
+const HALF = 0.5;
+/** Enough if the names say nothing either way. */
+const TWO_THIRDS = 2 / 3;
+/** Enough even if the names suggest two notebooks of a series. */
+const NEARLY_ALL = 0.8;
+
+const sharesMostAssignments = ({ assignments }: Overlap): boolean => assignments > HALF;
+
+/** Judges whether a file is a copy of a release. If it is only `similar`, it is not merged unless the student says so. */
+export function compareIdentities(copy: Identity, release: Identity): 'same' | 'similar' | 'different' {
+  // The workbook is never merged into a teacher's notebook.
+  if (copy.stamp?.course && !release.stamp?.course) return 'different';
+  // The copy's stamp says that it has this release, or has had it.
+  if (copy.stamp?.version === release.stamp?.version || isOlderRelease(release.stamp, copy.stamp))
+    return 'same';
+
+  // Two sheets without a common assignment are never the same, whatever their names.
+  const overlap = measureOverlap(copy, release);
+  const haveAssignments = copy.assignments.size > 0 && release.assignments.size > 0;
+  if (haveAssignments && overlap.assignments === 0)
+    return overlap.texts >= NEARLY_ALL ? 'similar' : 'different';
+
+  // The names under which the copy was released count before the one that the student may have given it.
+  const isSameInCourse = copy.courseName !== undefined && copy.courseName === release.courseName;
+  const names = isSameInCourse ? 'equal' : compareNames(copy.stamp?.name ?? copy.path, release.path);
+  if (names === 'solution') return 'different';
+  if (!isOverlapEnough(overlap, names))
+    return overlap.texts >= HALF || sharesMostAssignments(overlap) ? 'similar' : 'different';
+
+  // Short sheets from one template share most of their cells, and differ in name, title and questions.
+  const mayBeAnother = names !== 'equal' && copy.title !== release.title && !sharesMostAssignments(overlap);
+  return mayBeAnother ? 'similar' : 'same';
+}
+
+/** Whether two notebooks with such names have enough in common to be the same. Each case asks for more than the one before. */
+function isOverlapEnough(overlap: Overlap, names: Exclude<NameRelation, 'solution'>): boolean {
+  const { texts, ids, assignments } = overlap;
+  if (texts >= HALF && sharesMostAssignments(overlap)) return true;
+  switch (names) {
+    case 'equal':
+      return texts > 0 || ids >= HALF || assignments > 0;
+    case 'extended':
+      return texts >= HALF || (texts > 0 && ids > HALF) || sharesMostAssignments(overlap);
+    case 'unrelated':
+      return texts >= TWO_THIRDS;
+    case 'renumbered':
+      return texts >= NEARLY_ALL;
+  }
+}
+
+/** How the name of a release relates to that of a copy. The examples are for a copy called `sheet`. */
+type NameRelation =
+  /** The same words, as in `Sheet (1)`. */
+  | 'equal'
+  /** Words were only added or only removed, as in `01-sheet` and `sheet-v2`. */
+  | 'extended'
+  /** Words were replaced, as in `raft`. */
+  | 'unrelated'
+  /** It has another number, as in `sheet-2`, which may be next week's. */
+  | 'renumbered'
+  /** It adds a word for solutions, as in `sheet-answers`. */
+  | 'solution';
+
+function compareNames(copy: string, release: string): NameRelation {
+  const [before, after] = [splitName(copy), splitName(release)];
+  if (before.join() === after.join()) return 'equal';
   const removed = before.filter((word) => !after.includes(word));
   const added = after.filter((word) => !before.includes(word));
-  const isNumber = (word: string): boolean => /^\d/.test(word);
-  if (before.join() === after.join()) return 'equal';
   if (added.some((word) => /^(solutions?|solved|answers?|key)$/.test(word))) return 'solution';
-  const [old, current] = [before.filter(isNumber).join(), after.filter(isNumber).join()];
-  const mayBeAnother = old === '' ? isNumber(after.at(-1) ?? '') : current !== '';
-  if (old !== current && mayBeAnother) return 'renumbered';
+  if (isRenumbered(before, after)) return 'renumbered';
   return removed.length === 0 || added.length === 0 ? 'extended' : 'unrelated';
 }
 
-/** Whether a copy certainly comes from another notebook. A teacher's is left to the update, which explains why it skips it. */
-function isUnrelated(copy: Identity, release: Identity): boolean {
-  if (copy.stamp === undefined || (copy.stamp.course && !release.stamp?.course)) return false;
-  const features = ['fingerprints', 'ids', 'assignments'] as const;
-  return (
-    features.every((feature) => measureOverlap(copy[feature], release[feature]) === 0) &&
-    (copy.title === undefined || copy.title !== release.title) &&
-    compareIdentities(copy, release) === 'different'
-  );
+/** Splits a name into words and numbers. A version, such as `v2`, is one word. */
+const splitName = (name: string): string[] => normalizeName(name).match(/\bv\d+|\p{L}+|\d+/gu) ?? [];
+
+/** Whether a name's numbers have changed, or it has got its first one at its end. Dropping all numbers is no renumbering. */
+function isRenumbered(before: readonly string[], after: readonly string[]): boolean {
+  const isNumber = (word: string): boolean => /^\d/.test(word);
+  const [old, current] = [before.filter(isNumber).join(), after.filter(isNumber).join()];
+  if (old === '') return isNumber(after.at(-1) ?? '');
+  return current !== '' && current !== old;
 }
 
 /**
@@ -116,15 +174,30 @@ function isUnrelated(copy: Identity, release: Identity): boolean {
  * another, as after a teacher has renumbered several notebooks, or has nothing in common with it.
  */
 export function findRelease(copy: Identity, releases: readonly Identity[]): Identity | undefined {
-  const measure = (release: Identity): number => measureOverlap(copy.fingerprints, release.fingerprints);
+  const measureTexts = (release: Identity): number => measureShare(copy.fingerprints, release.fingerprints);
   const related = releases
     .filter((release) => compareIdentities(copy, release) !== 'different')
-    .sort((a, b) => measure(b) - measure(a));
+    .sort((a, b) => measureTexts(b) - measureTexts(a));
   const same = related.filter((release) => compareIdentities(copy, release) === 'same');
-  const [closest] = related;
+
+  // A renamed copy has two names: its path, and the one in its stamp. If each names a release, the equal cells decide.
   const byPath = releases.find((release) => release.path === copy.path && !isUnrelated(copy, release));
   const byStamp = same.find(({ path }) => path === copy.stamp?.name);
-  const namesake = byPath && byStamp && measure(byStamp) > measure(byPath) ? byStamp : (byPath ?? byStamp);
-  if (namesake === undefined || closest === undefined) return namesake ?? same[0];
-  return measure(closest) >= NEARLY_ALL && measure(namesake) <= 0.5 ? closest : namesake;
+  const namesake =
+    byPath && byStamp && measureTexts(byStamp) > measureTexts(byPath) ? byStamp : (byPath ?? byStamp);
+  if (namesake === undefined) return same[0];
+
+  const [closest = namesake] = related;
+  const isNameMisleading = measureTexts(closest) >= NEARLY_ALL && measureTexts(namesake) <= HALF;
+  return isNameMisleading ? closest : namesake;
+}
+
+/** Whether a copy certainly comes from another notebook. A teacher's is left to the update, which explains why it skips it. */
+function isUnrelated(copy: Identity, release: Identity): boolean {
+  if (copy.stamp === undefined || (copy.stamp.course && !release.stamp?.course)) return false;
+  return (
+    Object.values(measureOverlap(copy, release)).every((share) => share === 0) &&
+    (copy.title === undefined || copy.title !== release.title) &&
+    compareIdentities(copy, release) === 'different'
+  );
 }
