@@ -1,4 +1,6 @@
 /** Compares and merges the text of one cell. */
+// JupyterLab loads this file without a bundler, so it cannot import a package by name.
+import { diffArrays } from '../node_modules/diff/libesm/diff/array.js';
 
 /**
  * Says that `items` replace the stretch from `start` up to `end`.
@@ -32,26 +34,17 @@ export function listChanges(from, to) {
   const whole = findChange(from, to);
   const [old, next] = [from.slice(whole.start, whole.end), whole.items];
   if (old.length * next.length > MAX_PAIRS) return [whole];
-  const width = next.length + 1;
-  const lengths = new Uint16Array((old.length + 1) * width);
-  /** @type {(i: number, j: number) => number} */
-  const countCommon = (i, j) => lengths[i * width + j] ?? 0;
-  for (let i = old.length - 1; i >= 0; i--)
-    for (let j = next.length - 1; j >= 0; j--)
-      lengths[i * width + j] =
-        old[i] === next[j]
-          ? countCommon(i + 1, j + 1) + 1
-          : Math.max(countCommon(i + 1, j), countCommon(i, j + 1));
-
+  /** @type {Change[]} */
   const changes = [];
-  for (let [i, j] = [0, 0]; i < old.length || j < next.length; i++, j++) {
-    const [firstOld, firstNext] = [i, j];
-    while (old[i] !== next[j]) {
-      if (j === next.length || (i < old.length && countCommon(i + 1, j) >= countCommon(i, j + 1))) i++;
-      else j++;
-    }
-    if (i > firstOld || j > firstNext)
-      changes.push({ start: whole.start + firstOld, end: whole.start + i, items: next.slice(firstNext, j) });
+  let position = whole.start;
+  for (const { added, removed, value } of diffArrays(old, next)) {
+    const start = position;
+    if (!added) position += value.length;
+    if (!added && !removed) continue;
+    // An addition follows the removal at its place, and the two are one change.
+    const last = changes.at(-1);
+    if (added && last?.end === start) last.items = value;
+    else changes.push({ start, end: position, items: added ? value : [] });
   }
   return changes;
 }

@@ -1,4 +1,5 @@
 /** Sizes on paper. The site uses this file too, so it must not depend on Node. */
+import crc32 from 'crc-32';
 import type { Output, Size } from './figure-types.js';
 
 /**
@@ -50,19 +51,10 @@ export function setResolution(png: Uint8Array, dpi: number): Uint8Array<ArrayBuf
   view.setUint32(8, pixelsPerMetre);
   view.setUint32(12, pixelsPerMetre);
   view.setUint8(16, 1);
-  view.setUint32(17, crc32(chunk.subarray(4, 17)));
+  view.setInt32(17, crc32.buf(chunk.subarray(4, 17)));
   const file = new Uint8Array(png.length + chunk.length);
   file.set(png.subarray(0, HEADER_END));
   file.set(chunk, HEADER_END);
   file.set(png.subarray(HEADER_END), HEADER_END + chunk.length);
   return file;
-}
-
-function crc32(bytes: Uint8Array): number {
-  let crc = ~0;
-  for (const byte of bytes) {
-    crc ^= byte;
-    for (let bit = 0; bit < 8; bit++) crc = (crc >>> 1) ^ (crc & 1 ? 0xedb88320 : 0);
-  }
-  return ~crc >>> 0;
 }

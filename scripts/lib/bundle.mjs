@@ -44,9 +44,9 @@ export async function bundleLayers(dist) {
     cwd: modules, // keeps the paths in generated comments relative
     platform: 'node',
     // @noble is inlined and tree-shaken: it precomputes every curve on load, and only Ed25519 is used.
-    // @exodus has many small modules, which would slow down every start.
+    // @exodus and diff have many small modules, which would slow down every start.
     // Windows paths (C:\…, \\server\…) are not packages.
-    external: /^(?!@noble\/|@exodus\/|[A-Za-z]:)[^./\\]/,
+    external: /^(?!@noble\/|@exodus\/|diff$|[A-Za-z]:)[^./\\]/,
     preserveEntrySignatures: 'strict',
     plugins: [
       {

@@ -1,4 +1,5 @@
 /** The wording of a generated problem, which practice, homework and exams share. */
+import { diffArrays } from 'diff';
 import { describeValue } from '../../figures/narration/describe-value.js';
 import { formatList } from '../../util/text/format-text.js';
 import { listNames, type Problem, type SolvedProblem } from './problem.js';
@@ -46,24 +47,12 @@ export function formatDifference(before: string, after: string): string {
   return shown.join('\n').replace(/\n {2}…$/, '');
 }
 
-/** Keeps a longest common subsequence of the lines, and marks the others with `-` and `+`. */
-function compareLines(before: readonly string[], after: readonly string[]): string[] {
-  const isSame = (i: number, j: number): boolean => before[i]?.trim() === after[j]?.trim();
-  const common = before.map((): number[] => []);
-  const count = (i: number, j: number): number => common[i]?.[j] ?? 0;
-  for (const [i, row] of [...common.entries()].reverse()) {
-    for (let j = after.length - 1; j >= 0; j--)
-      row[j] = isSame(i, j) ? 1 + count(i + 1, j + 1) : Math.max(count(i + 1, j), count(i, j + 1));
-  }
-  const lines: string[] = [];
-  for (let [i, j] = [0, 0]; i < before.length || j < after.length; ) {
-    if (isSame(i, j)) {
-      lines.push(`  ${after[j++]}`);
-      i++;
-    } else if (i < before.length && count(i + 1, j) >= count(i, j + 1)) lines.push(`- ${before[i++]}`);
-    else lines.push(`+ ${after[j++]}`);
-  }
-  return lines;
+/** Marks the removed lines with `-` and the added ones with `+`. The others have the indentation of `after`. */
+function compareLines(before: string[], after: string[]): string[] {
+  const parts = diffArrays(before, after, { comparator: (old, line) => old.trim() === line.trim() });
+  return parts.flatMap(({ added, removed, value }) =>
+    value.map((line) => `${added ? '+' : removed ? '-' : ' '} ${line}`),
+  );
 }
 
 /** Lists the two halves of a right explanation. */

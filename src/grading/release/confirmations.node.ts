@@ -2,6 +2,7 @@
 import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { diffArrays } from 'diff';
 import { groupBy } from '../../util/algorithms/collections.js';
 import { isRecord } from '../../util/arguments/argument-checks.js';
 import { ArgumentError } from '../../util/arguments/errors.js';
@@ -89,11 +90,11 @@ function formatDoubt({ summary, text, earlier }: Unconfirmed): string {
 }
 
 /** Lists the removed and the added lines, below the first line, which identifies the cell. Returns none if the texts are equal. */
-function formatDifference(old: readonly string[], lines: readonly string[]): string[] {
-  const changes = [
-    ...old.filter((line) => !lines.includes(line)).map((line) => `- ${line}`),
-    ...lines.filter((line) => !old.includes(line)).map((line) => `+ ${line}`),
-  ].filter((line) => line.trim().length > 1);
+function formatDifference(old: string[], lines: string[]): string[] {
+  const changes = diffArrays(old, lines)
+    .filter(({ added, removed }) => added || removed)
+    .flatMap(({ added, value }) => value.map((line) => `${added ? '+' : '-'} ${line}`))
+    .filter((line) => line.trim().length > 1);
   const [first = ''] = old;
   return changes.length > 0 && lines.includes(first) ? [`| ${first}`, ...changes] : changes;
 }

@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { unzipSync } from 'fflate';
 import { expect, test } from 'vitest';
+import { refuseUnconfirmed } from '../../../src/grading/release/confirmations.node.js';
 import { type Cell, getSource } from '../../../src/jupyter/notebook.js';
 import { listFiles } from '../../../src/util/files/release-files.node.js';
 import { called, root } from '../../cli/run-cli.js';
@@ -180,6 +181,12 @@ test('a release of sheets asks only about the cells on the sheets', async () => 
   await confirm(stderr, course.cwd);
   expect((await course.release('students', '--sheets')).code).toBe(0);
   expect((await course.release()).stderr).toContain(FORMULA);
+});
+
+test('a line that is added is shown, even if the cell has it already', () => {
+  const [earlier, now] = ['Title\nsend();\nwait();', 'Title\nsend();\nwait();\nsend();'];
+  const doubt = { file: 'a.ipynb', summary: 'Cell 1', content: now, text: now, earlier, fingerprint: '' };
+  expect(() => refuseUnconfirmed([doubt], '.')).toThrow('is changed:\n    | Title\n    + send();\n\n');
 });
 
 test('a reworded question is shown as a difference, and stays confirmed when its points change', async () => {
