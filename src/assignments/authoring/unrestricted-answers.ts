@@ -1,8 +1,7 @@
 /* A check says who may fail. An answer with `loyal` or `faulty` would choose its own adversary, and could pass by sparing its leader. */
 
 import { experimentCalls } from '../../engines/built-ins/specification.js';
-import { countRestrictions } from '../../engines/faults/check-scope.js';
-import { isRestricted } from '../../engines/faults/suspects.js';
+import { countRestrictions, isRestricted } from '../../engines/faults/suspects.js';
 import { isSystem, system } from '../../model/system.js';
 import { isRole } from '../shared/dropped-action-hint.js';
 import { hasParts, mapParts } from '../shared/open-parts.js';

@@ -1,10 +1,10 @@
 import { type ExploreOptions, explore, type Verdict } from '../../engines/explore/explore.js';
-import { getCheckAuthor, runAsCheck } from '../../engines/faults/check-scope.js';
+import { runAsCheck } from '../../engines/faults/check-scope.js';
 import type { Restriction } from '../../engines/faults/suspects.js';
 import { fuzz, fuzzWithoutAdvice } from '../../engines/fuzz/fuzz.js';
 import type { FuzzOptions } from '../../engines/fuzz/options.js';
 import { checkProperties, type Property } from '../../engines/properties/properties.js';
-import { checkQuestion } from '../../engines/question/single-system.js';
+import { checkQuestion } from '../../engines/question/single-system-gaps.js';
 import type { ExploreFaults } from '../../engines/state-space/fault-rules.js';
 import { resolveNodeNames } from '../../figures/core/check-arguments.js';
 import { formatQuantity } from '../../figures/core/format-text.js';
@@ -102,7 +102,7 @@ export function verify(systems: System | readonly System[], options: VerifyOptio
 
   const searches: Search[] = [];
   for (const system of all) {
-    const search: Search = runAsCheck(getCheckAuthor() ?? 'course', () => {
+    const search: Search = runAsCheck(() => {
       const asked = { ...defaults, ...rest, faults, ...limits, ...finish };
       return runEngine(system, isFuzz ? checkQuestion('fuzz', system, asked) : asked);
     });

@@ -76,6 +76,8 @@ function addClient(answer: AnyRole, client: Client | undefined): AnyRole {
   const timers = [...values, afterRestart].map((value) => [nameTimer(value), request(value)]);
   return {
     ...answer,
+    // The values come in requests. An answer that also reads its input gets null, and the searches judge it like any other.
+    acceptsNullInput: true,
     start: (self) => schedule(answer.start(self), values[0] as string),
     recover: (kept, self) => schedule(restartRole(answer, kept, self), afterRestart),
     timer: { ...answer.timer, ...Object.fromEntries(timers) },

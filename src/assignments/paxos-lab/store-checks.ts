@@ -5,6 +5,7 @@ import { linearizable } from '../../engines/linearizability/instrument-system.js
 import { Random } from '../../engines/random/random.js';
 import { TransitionCache } from '../../engines/state-space/transition-cache.js';
 import type { AnyRole } from '../../model/role.js';
+import type { System } from '../../model/system.js';
 import { verify } from '../authoring/verify.js';
 import type { Finding } from '../shared/feedback.js';
 import { LOSSY } from './consensus-system.js';
@@ -182,8 +183,14 @@ export const EMPTY_VALUES: Scripts = [
 
 type Options = Pick<FuzzOptions, 'faults' | 'limits'>;
 
+/** A store has no inputs. An answer that reads one anyway gets null, and the search judges it like any other. */
+const acceptNullInputs = (store: System): System => ({
+  ...store,
+  roles: store.roles.map((role) => ({ ...role, acceptsNullInput: true })),
+});
+
 function search(answer: AnyRole, scripts: Scripts, options: Options): Finding {
-  const finding = verify(buildStore(answer, scripts), {
+  const finding = verify(acceptNullInputs(buildStore(answer, scripts)), {
     ...options,
     engine: fuzz,
     failFast: true,

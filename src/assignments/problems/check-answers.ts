@@ -1,5 +1,4 @@
 /** Judges the two checked parts of a generated problem: the break and the repair. */
-import { runAsCheck } from '../../engines/faults/check-scope.js';
 import {
   always,
   consistency,
@@ -61,9 +60,8 @@ export function checkRepair(
   { showsRuns }: { readonly showsRuns: boolean },
 ): Finding {
   const roles = readRoles(problem, answer);
-  // A course names its homework, so the id does not show that the check is ours.
   const judge = (check: typeof checkSafety): Finding =>
-    runAsCheck('workbook', () => catchFinding(() => check(problem, roles)));
+    catchFinding(() => check(problem, acceptNullInputs(roles)));
   // Safety comes first, because a feature that the unchanged protocol lacks would point at its fault.
   const safety = judge(checkSafety);
   if (safety.verdict !== 'right') return showsRuns ? safety : withholdRun(safety);
@@ -81,6 +79,12 @@ function readRoles(problem: Problem, answer: unknown): Roles {
   if (isRecord(answer) && names.every((name) => isRecord(answer[name]))) return answer as Roles;
   throw new AnswerError(`Pass the repaired roles in one object, with the braces: { ${names.join(', ')} }.`);
 }
+
+/** In some problems no node has an input. A repair that reads one anyway gets null, and the searches judge it like any other. */
+const acceptNullInputs = (roles: Roles): Roles =>
+  Object.fromEntries(
+    Object.entries(roles).map(([name, role]) => [name, { ...role, acceptsNullInput: true }]),
+  );
 
 function checkSafety(problem: Problem, roles: Roles): Finding {
   const isValid = (decided: Value): boolean => problem.values.some((value) => deepEqual(value, decided));

@@ -6,7 +6,6 @@
 
 import type { Parameters, System } from '../../model/system.js';
 import { ArgumentError } from '../../util/arguments/errors.js';
-import { noteRestriction } from './check-scope.js';
 import { listLiveNodes } from './faulty-nodes.js';
 
 /** The lists of a system that say who may fail. */
@@ -75,10 +74,15 @@ export function applyLeaders(system: System, point: Parameters, names: readonly 
   return { ...system, ...(loyal.length > 0 && { loyal }), ...(faulty.length > 0 && { faulty }) };
 }
 
+let restrictionsApplied = 0;
+
+/** Counts how often a search has obeyed a system's `loyal` or `faulty`. A caller that compares two counts learns whether one did in between. */
+export const countRestrictions = (): number => restrictionsApplied;
+
 /** Divides the live nodes that may fail into those in `faulty`, and the others. */
 function listCandidates(system: System): { first: number[]; others: number[] } {
   const { loyal = [], faulty = [] } = system;
-  if (isRestricted(system)) noteRestriction();
+  if (isRestricted(system)) restrictionsApplied++;
   const live = listLiveNodes(system).filter((node) => !loyal.includes(node));
   return {
     first: live.filter((node) => faulty.includes(node)),

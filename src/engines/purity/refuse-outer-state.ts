@@ -12,7 +12,7 @@ import { ProtocolError } from '../../util/arguments/errors.js';
 import { keepPerCell } from '../../util/cells/warn-in-cell.js';
 import { runMuted } from '../../util/side-effects/mute-console.js';
 import { tryInNode } from '../closures/try-in-node.js';
-import { getCheckAuthor } from '../faults/check-scope.js';
+import { isCheckRunning } from '../faults/check-scope.js';
 import { MAX_INSPECTIONS, mapHandlersBySource } from './find-outer-write.js';
 
 const MAX_STEPS = 200;
@@ -23,7 +23,7 @@ const getInspectionCounts = keepPerCell(() => new Map<string, number>());
 /** @throws ProtocolError if the handlers read an outer variable that they change again whenever the same steps are repeated */
 export function refuseOuterState(system: System): void {
   // The grader cannot see an answer's variables, and a check must give the same verdict in the notebook.
-  if (getCheckAuthor() !== undefined) return;
+  if (isCheckRunning()) return;
   const handlers = mapHandlersBySource(system);
   const code = [...handlers.keys()].join();
   const counts = getInspectionCounts();

@@ -7,7 +7,7 @@ import { deepEqual, type Value } from '../../model/values/value.js';
 import { ArgumentError } from '../../util/arguments/errors.js';
 import { listUserOutcomes } from '../built-ins/specification.js';
 import { tryInNode } from '../closures/try-in-node.js';
-import { getCheckAuthor } from '../faults/check-scope.js';
+import { isCheckRunning } from '../faults/check-scope.js';
 import { BUILT_IN_PROPERTIES, type Property } from '../properties/properties.js';
 import { fillInputs } from './input-values.js';
 
@@ -34,7 +34,7 @@ export function findCapturedInputs(
   { properties = [], outcomes = [], measures = [] }: Judges,
 ): Capture | undefined {
   // The grader cannot see an answer's variables, and a check must give the same verdict in the notebook.
-  if (getCheckAuthor() !== undefined) return undefined;
+  if (isCheckRunning()) return undefined;
   const readers = [
     ...properties
       .filter((property) => !BUILT_IN_PROPERTIES.includes(property))

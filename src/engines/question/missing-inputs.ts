@@ -9,7 +9,6 @@ import {
   TOSSED_INPUTS,
   tossesInputs,
 } from '../built-ins/changed-copies.js';
-import { getCheckAuthor } from '../faults/check-scope.js';
 import { findLoyalRole } from '../faults/loyal-roles.js';
 import type { Property } from '../properties/properties.js';
 import type { ProbeLimits } from '../simulate/check-setup.js';
@@ -32,7 +31,6 @@ export function findMissingInputs(
   properties: readonly Property[],
   limits: ProbeLimits = {},
 ): MissingInputs | null {
-  if (getCheckAuthor() === 'workbook') return null;
   if (hasPlaceholders(system)) {
     const readers = properties.map(({ holds }) => holds);
     if (typeof doubtInputReaders(system, readers) !== 'string') return null;
@@ -60,7 +58,7 @@ export const askForValues = ({ problem, values }: MissingInputs): Gap => ({
 
 /** A property may read the inputs only in states that `findMissingInputs` does not try. It then fails, instead of seeing placeholders. */
 export function hidePlaceholders(system: System, properties: readonly Property[]): readonly Property[] {
-  if (!hasPlaceholders(system) || getCheckAuthor() === 'workbook') return properties;
+  if (!hasPlaceholders(system)) return properties;
   return properties.map((property) => {
     const { holds } = property;
     if (holds.length < 2) return property;

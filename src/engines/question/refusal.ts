@@ -3,7 +3,6 @@
 import { isRecord } from '../../util/arguments/argument-checks.js';
 import { QuestionError } from '../../util/arguments/errors.js';
 import { formatList, quoteString } from '../../util/text/format-text.js';
-import { getCheckAuthor } from '../faults/check-scope.js';
 import { BUILT_IN_PROPERTIES, type Property } from '../properties/properties.js';
 
 /** Source text, which a completed call shows as it is. */
@@ -32,10 +31,10 @@ export interface Gap {
   readonly flags?: string;
 }
 
-/** @throws QuestionError if there is a gap. The workbook's checks are exempt, because stored grades depend on their verdicts. */
+/** @throws QuestionError if there is a gap */
 export function refuseGaps(call: Call, found: readonly (Gap | null | false | undefined)[]): void {
   const gaps = found.filter((gap) => !!gap);
-  if (gaps.length === 0 || getCheckAuthor() === 'workbook') return;
+  if (gaps.length === 0) return;
   const remedies = gaps.map(({ remedy }) => remedy);
   const options = Object.assign({}, call.options, ...remedies.map((remedy) => remedy?.options));
   const completed: Call = Object.assign({}, call, ...remedies, { options });

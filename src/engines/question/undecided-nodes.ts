@@ -9,7 +9,7 @@ import type { Value } from '../../model/values/value.js';
 import { listNodes } from '../../util/algorithms/collections.js';
 import { formatList } from '../../util/text/format-text.js';
 import { findOriginal, hasNewRole } from '../built-ins/changed-copies.js';
-import { getCheckAuthor } from '../faults/check-scope.js';
+import { isCheckRunning } from '../faults/check-scope.js';
 import { listStoppingNodes } from '../faults/faulty-nodes.js';
 import { consistency, type Property, termination, totality } from '../properties/properties.js';
 import type { Run } from '../results/run-record.js';
@@ -22,7 +22,7 @@ import { Code, type Gap } from './refusal.js';
 export const isOwnProtocol = (system: System): boolean => !findOriginal(system) || hasNewRole(system);
 
 /** A system, with the values that a call tries as its inputs. */
-interface Subject {
+export interface Subject {
   readonly system: System;
   readonly values: readonly Value[] | null;
 }
@@ -41,7 +41,7 @@ export function findUndecidedNodes(
   // Only in a broadcast does a node have a reason to stay out of a delivery.
   const isBroadcast = subjects.every(({ system }) => findSender(system) !== undefined);
   const asksAll = properties.includes(termination) || (isBroadcast && properties.includes(totality));
-  if (getCheckAuthor() !== undefined || !asksAll) return null;
+  if (isCheckRunning() || !asksAll) return null;
   let gap: Gap | null = null;
   for (const subject of subjects.filter(({ system }) => system.nodes > 1)) {
     const undecided = listUndecided(subject, properties, limits);

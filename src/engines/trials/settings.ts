@@ -10,7 +10,7 @@ import {
   checkOptionNames,
 } from '../../util/arguments/argument-checks.js';
 import { MAX_WORKERS } from '../../util/resources/worker-count.js';
-import { getCheckAuthor } from '../faults/check-scope.js';
+import { isCheckRunning } from '../faults/check-scope.js';
 import type { Property } from '../properties/properties.js';
 import { TIMINGS, type Timing } from '../question/problem.js';
 import { checkValues, checkViolableProperties } from '../question/question.js';
@@ -118,7 +118,7 @@ export function resolveSettings(options: CompareOptions): Settings {
     confidence,
     plans,
     limits,
-    isCheck: getCheckAuthor() !== undefined,
+    isCheck: isCheckRunning(),
     values: checkValues('compare()', options.values),
   };
 }

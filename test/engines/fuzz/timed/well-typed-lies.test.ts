@@ -205,7 +205,7 @@ describe("an assignment's check keeps the lies of earlier releases", () => {
       compare(rightKing, { traitors: 1 }, { ...CONSENSUS, limits, trials: 5, plans: 8 })[0]?.success.rate ===
         0,
     ];
-    expect(runAsCheck('course', search)).toEqual([true, true, true]);
+    expect(runAsCheck(search)).toEqual([true, true, true]);
     expect(search()).toEqual([false, false, false]);
   });
 
