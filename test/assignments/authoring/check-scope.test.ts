@@ -7,7 +7,9 @@ import { checkRepair } from '../../../src/assignments/problems/check-answers.js'
 import type { Problem } from '../../../src/assignments/problems/problem.js';
 import { rollCall } from '../../../src/assignments/typescript-primer/roll-call.js';
 import {
+  type AnyRole,
   always,
+  check,
   consistency,
   explore,
   fuzz,
@@ -110,4 +112,10 @@ test('an answer that reads an input, where the check gives none, gets a verdict 
     verdict: 'wrong',
     property: 'validity',
   });
+});
+
+test('a candidate that tosses its input gets a verdict and no refusal', () => {
+  // The commander of OM(m) ignores the bit that the check gives it.
+  const [commander] = oralMessages({ nodes: 4, traitors: 0 }).roles;
+  expect(check.candidate(commander as AnyRole).message).toContain('violates agreement');
 });
