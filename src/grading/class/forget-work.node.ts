@@ -1,14 +1,12 @@
 /* Removes a grade that was recorded by mistake. */
 
 import { ArgumentError } from '../../util/arguments/errors.js';
-import { writeFileAtomically } from '../../util/files/atomic-write.node.js';
 import { formatList } from '../../util/text/format-text.js';
 import type { RecordedFile } from '../record/recorded-files.node.js';
-import { createEdit, editOverrides } from '../settings/edit-overrides.js';
-import { addByteOrderMark, type Override } from '../settings/override-rows.js';
+import { createEdit } from '../settings/edit-overrides.js';
+import type { Override } from '../settings/override-rows.js';
 import { listWork, type Submission } from '../submissions/find-submissions.node.js';
-import { readText } from '../text/read-text.node.js';
-import { findStudent } from './overrides.node.js';
+import { findStudent, writeOverrides } from './overrides.node.js';
 import type { ClassSurvey } from './survey-class.node.js';
 
 /** Lists the recorded and the present names of a removed file's notebooks, which the teacher may have renamed. */
@@ -61,8 +59,7 @@ export async function forgetWork(
     // A student who stays in the class keeps an extension.
     return isObsolete(row) ? createEdit(row, cells) : [];
   });
-  if (path !== undefined && edits.length > 0)
-    await writeFileAtomically(path, addByteOrderMark(editOverrides(readText(path), path, edits)));
+  if (path !== undefined && edits.length > 0) await writeOverrides(path, edits);
   return {
     files: [...replaced, ...[...origins].flatMap(([present, file]) => (paths.has(present) ? [] : file))],
     note: `Removed the recorded grades of ${name} for ${formatList([...paths])}${edits.length > 0 ? `, and cleared their rows in ${path}` : ''}.`,

@@ -1,16 +1,16 @@
 /* A mark belongs to its answer, so it follows a file that was in another student's folder. */
 
 import { groupBy } from '../../util/algorithms/collections.js';
-import { writeFileAtomically } from '../../util/files/atomic-write.node.js';
 import { formatAnswerKey } from '../gradebook/gradebook.js';
 import { joinAnswerIds, listFingerprints } from '../gradebook/review.js';
 import { indexGrades } from '../record/changed-grades.js';
 import type { MarkRecord } from '../record/mark-record.node.js';
-import { createEdit, editOverrides } from '../settings/edit-overrides.js';
-import { addByteOrderMark, formatAnswerId, type Override } from '../settings/override-rows.js';
+import { createEdit } from '../settings/edit-overrides.js';
+import { formatAnswerId, type Override } from '../settings/override-rows.js';
 import { listWork } from '../submissions/find-submissions.node.js';
 import { hasAssignment } from '../submissions/identify-notebook.js';
-import { readText, type Warn } from '../text/read-text.node.js';
+import type { Warn } from '../text/read-text.node.js';
+import { writeOverrides } from './overrides.node.js';
 import type { ClassSurvey } from './survey-class.node.js';
 
 interface Move {
@@ -47,8 +47,7 @@ export async function moveMisfiledMarks(
     replaces: [],
     spellings: [],
   }));
-  const text = editOverrides(readText(path), path, [...removals, ...additions]);
-  await writeFileAtomically(path, addByteOrderMark(text));
+  await writeOverrides(path, [...removals, ...additions]);
   for (const { row, heir } of moves)
     warn(
       `Your marks for ${row.notebook} have moved with their file from ${row.student} to ${heir} in ${path}.`,

@@ -3,15 +3,18 @@ import { isDeepStrictEqual } from 'node:util';
 import { hasMoved, listHomes, listMeanings, type Numbered } from '../../assignments/editions/editions.js';
 import { formatValue } from '../../util/arguments/argument-checks.js';
 import { ArgumentError } from '../../util/arguments/errors.js';
+import { writeFileAtomically } from '../../util/files/atomic-write.node.js';
 import { formatList } from '../../util/text/format-text.js';
 import { type Assignment, type CourseChecks, findId } from '../cells/find-assignments.js';
 import { spellMoodleGroup } from '../downloads/platform-names.js';
 import type { MarkRecord } from '../record/mark-record.node.js';
 import type { Student } from '../roster/identify-students.node.js';
 import { resolveAssignmentName, warnOfOtherMeaning } from '../settings/assignment-names.js';
+import { editOverrides, type OverrideEdit } from '../settings/edit-overrides.js';
 import { findNotebookName } from '../settings/notebook-names.js';
 import {
   ALL_COLUMNS,
+  addByteOrderMark,
   type Column,
   DAYS_UNIT,
   formatRowKey,
@@ -42,6 +45,10 @@ export interface OverridesContext extends TimeContext {
   /** Whether a notebook is graded in this run. */
   readonly isSelected: (notebook: string) => boolean;
 }
+
+/** Edits the overrides file in place. */
+export const writeOverrides = (path: string, edits: readonly OverrideEdit[]): Promise<void> =>
+  writeFileAtomically(path, addByteOrderMark(editOverrides(readText(path), path, edits)));
 
 /**
  * Reads and validates the teacher's overrides. Rows that decide nothing yet are skipped. So are those about a notebook that

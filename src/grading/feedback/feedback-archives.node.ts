@@ -7,6 +7,7 @@ import { strToU8, zipSync } from 'fflate';
 import { disableMath } from '../../jupyter/html-bundle.js';
 import { groupBy } from '../../util/algorithms/collections.js';
 import { ArgumentError } from '../../util/arguments/errors.js';
+import { toSvgUrl } from '../../util/text/svg-url.js';
 import { isNotebookName, isZipName } from '../downloads/file-names.js';
 import type { Gradebook } from '../gradebook/gradebook.js';
 import { hasMemberId } from '../roster/groups.node.js';
@@ -258,7 +259,7 @@ function adaptToNotebook(page: string): string {
     if (depth === 0) html += part;
     else svg += part;
     if (!part.endsWith('</svg>') || --depth > 0) continue;
-    html += `<img alt="A figure" src="data:image/svg+xml;base64,${Buffer.from(svg).toString('base64')}">`;
+    html += `<img alt="A figure" src="${toSvgUrl(svg)}">`;
     svg = '';
   }
   return html;
