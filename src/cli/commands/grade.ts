@@ -219,7 +219,8 @@ async function gradeCommand(folder: string, flags: GradeFlags): Promise<void> {
       `Two results would be written to '${repeated}'. Choose another file for one of them.`,
     );
   // Loaded on demand: no other command needs the sandbox.
-  const { findCourse, gradeClass } = await import('../../grading/class/grade-class.node.js');
+  const { gradeClass } = await import('../../grading/class/grade-class.node.js');
+  const { findCourse } = await import('../../grading/class/read-class.node.js');
   const { readCourseSettings } = await import('../../grading/settings/course-settings.node.js');
   const course = findCourse(from);
   const overrides = paths.overrides ?? (course && join(course, 'overrides.csv'));

@@ -1,105 +1,58 @@
-import { existsSync, readFileSync, statSync } from 'node:fs';
-import { basename, dirname, join, resolve } from 'node:path';
-import { formatAssignment } from '../../assignments/editions/editions.js';
+/**
+ * Grades a class, in stages. Each takes what the earlier ones return. Here they are for Ada, whose right answer is worth 2 points,
+ * and whose `timestamp.txt` is one day late, which costs 10%:
+ *
+ * | stage | what it finds |
+ * | --- | --- |
+ * | `readCourse` | the deadline, the penalty and the checks |
+ * | `readClass` | that `ada/04.ipynb` is hers, and that the overrides have no row for her |
+ * | `runAnswers` | that her answer is right |
+ * | `openLogs` | that this run is the first to see her file |
+ * | `computeGrades` | 1.8 points |
+ * | `settleGrades` | that she has no final grade from an earlier run, which would stay |
+ * | `reportClass` | that her file is graded, and that nothing needs a warning |
+ * | `compareGrades` | that no final grade has changed |
+ *
+ * The warnings are in the order of the stages. What a run adds to the record stays in memory until `recordAnswers` is called.
+ */
 import { fingerprintFileCell } from '../../jupyter/cell-fingerprint.js';
-import { groupBy } from '../../util/algorithms/collections.js';
-import { ArgumentError } from '../../util/arguments/errors.js';
-import { isSameFile } from '../../util/files/same-file.node.js';
-import { formatList } from '../../util/text/format-text.js';
-import { quoteForShell } from '../../util/text/shell-quote.node.js';
-import { listAssignments, NO_COURSE } from '../cells/find-assignments.js';
-import { recordHandout } from '../cells/handout-cells.node.js';
-import { checkWorksheets } from '../feedback/fill-worksheet.node.js';
+import { listAssignments } from '../cells/find-assignments.js';
 import {
-  compareNames,
-  type FileReport,
-  type FileResult,
+  type Attempt,
   type Gradebook,
   type GradebookRow,
-  listSources,
+  type GradeChange,
   type RecordedTotal,
   selectOverrides,
-  sumFinal,
-  sumPossible,
 } from '../gradebook/gradebook.js';
-import { warnOfOtherPossiblePoints } from '../gradebook/possible-points.js';
-import { Journal } from '../grader/journal.node.js';
 import { GradingLog } from '../lateness/grading-log.node.js';
-import { LatenessJudge } from '../lateness/lateness.node.js';
-import { UntimedWork } from '../lateness/untimed-work.js';
+import { StudentDeadlines } from '../lateness/student-deadlines.node.js';
+import type { Timing } from '../lateness/timing.node.js';
+import { recordUntimedWork } from '../lateness/untimed-work.js';
 import { WorksheetTimes } from '../lateness/worksheet-times.node.js';
-import { createGivenFileTest, listHandoutCells } from '../marking/handed-out.node.js';
-import { mergeDownloads } from '../marking/merge-downloads.node.js';
-import { describeUnplacedCells } from '../marking/unplaced-work.node.js';
-import {
-  compareGrades,
-  indexGrades,
-  listFinalTotals,
-  parseEarlierGrades,
-  type RecordedGrade,
-} from '../record/changed-grades.js';
-import { createHeirFinder } from '../record/follow-renames.js';
-import { locateMarkRecord, MarkRecord } from '../record/mark-record.node.js';
-import { recallAttempts, recordFiles } from '../record/recorded-files.node.js';
-import { deriveFiles } from '../record/upgrade-record.node.js';
-import { adoptHandoutPoints } from '../release/adopt-points.js';
+import { listHandoutCells } from '../marking/handed-out.node.js';
+import { compareGrades, indexGrades, listFinalTotals, type RecordedGrade } from '../record/changed-grades.js';
+import type { GradingHistory } from '../record/mark-record.node.js';
+import { recordFiles } from '../record/recorded-files.node.js';
 import type { Student } from '../roster/identify-students.node.js';
-import { readRoster } from '../roster/roster.node.js';
-import type { Grader } from '../runner/grader-pool.node.js';
-import { checkPointsNames } from '../settings/assignment-names.js';
 import { isCertainlyBefore } from '../settings/calendar.node.js';
-import { fingerprintOwnChecks, readCourseChecks } from '../settings/course-checks.node.js';
-import { findLocalZone, readCourseSettings } from '../settings/course-settings.node.js';
-import type { Deadlines } from '../settings/deadlines.js';
-import type { Override } from '../settings/override-rows.js';
+import { fingerprintOwnChecks } from '../settings/course-checks.node.js';
 import type { Submission } from '../submissions/find-submissions.node.js';
-import { readCourseHandouts } from '../submissions/handouts.node.js';
-import { linkWorksheet } from '../submissions/moodle-assignments.node.js';
-import { findRetired } from '../submissions/workbook-editions.js';
+import { linkWorksheet, type MoodleAssignment } from '../submissions/moodle-assignments.node.js';
 import type { Warn } from '../text/read-text.node.js';
-import { listClassRemedies } from './class-remedies.js';
 import { forgetWork } from './forget-work.node.js';
-import { gradeFiles } from './grade-files.node.js';
 import { GradeInputs } from './grade-inputs.node.js';
 import { keepFinalGrades } from './keep-final-grades.js';
-import { allowForTeammates, createCopyMatcher, readHandoutCopies } from './match-copies.node.js';
-import { findHandout, type MergeOptions, mayCountElsewhere, mergeGrades } from './merge-grades.node.js';
-import { moveMisfiledMarks } from './misfiled-marks.node.js';
-import { readOverrides } from './overrides.node.js';
-import { listKeptAssignments, warnOfKeptAssignments } from './retired-assignments.js';
-import { type ClassSurvey, surveyClass } from './survey-class.node.js';
+import { findHandout, mergeGrades } from './merge-grades.node.js';
+import { type ClassInputs, listKept, type ReadOptions, readClass, readCourse } from './read-class.node.js';
+import { reportClass } from './report-class.node.js';
+import { type ClassAnswers, type RunOptions, runAnswers } from './run-answers.node.js';
 import { withholdDoubtfulGrade } from './withhold-doubtful.js';
-import { warnOfWorkNotDue, withholdZeros } from './withhold-zeros.node.js';
+import { withholdZeros } from './withhold-zeros.node.js';
 
-export interface ClassOptions {
-  readonly workers?: number | undefined;
-  /** Receives, before grading starts, the warning that `workers` may not fit. Default: it joins the other warnings. */
-  readonly onShortage?: Warn;
-  readonly grader?: Grader | undefined;
-  readonly journal?: string | undefined;
-  /** The journal of an earlier, complete run. */
-  readonly cache?: string | undefined;
-  readonly pictures?: boolean | undefined;
-  /** These two default to the settings in `course.json`. */
-  readonly deadlines?: Deadlines | null | undefined;
-  readonly ownCases?: boolean | undefined;
-  /** Rosters and worksheets, in addition to those in `course.json`. */
-  readonly students?: string | readonly string[] | undefined;
-  /** The names of the notebooks to grade. Default: all that anybody handed in. */
-  readonly notebooks?: readonly string[] | undefined;
-  /** Whether to adopt this version's results where it would change a final grade. */
-  readonly regrade?: boolean | undefined;
+export interface ClassOptions extends ReadOptions, RunOptions {
   /** A student or group whose recorded grades are removed, as far as their files are gone. */
   readonly forget?: string | undefined;
-  /** Whether the roster must be a Moodle worksheet that can be filled in. */
-  readonly needsWorksheet?: boolean;
-  /** Default: `overrides.csv` next to `course.json`, if it exists. */
-  readonly overrides?: string | undefined;
-  /** The file that the grades will replace. Without an overrides file, the record of earlier runs is beside it. */
-  readonly out?: string | undefined;
-  /** Paths that are not submissions. */
-  readonly exclude?: readonly string[];
-  readonly onProgress?: ((done: number, of: number) => void) | undefined;
 }
 
 export interface ClassResults extends Gradebook {
@@ -117,28 +70,6 @@ export interface ClassResults extends Gradebook {
 }
 
 /**
- * Returns the folder above the submissions, if it is a course.
- *
- * @throws ArgumentError if they are elsewhere in a course. A part of `submitted` would be graded without the other versions.
- */
-export function findCourse(submissions: string): string | undefined {
-  const parent = dirname(resolve(submissions));
-  if (isCourse(parent)) return parent;
-  const course = findEnclosingCourse(resolve(submissions));
-  if (course === undefined) return undefined;
-  throw new ArgumentError(
-    `'${submissions}' is not next to ${join(course, 'course.json')}, so the course's deadlines, points and overrides would not apply. With the students' folders or the downloads directly in ${join(course, 'submitted')}, grade the course, and choose notebooks with --notebook: quorumlab grade ${quoteForShell(course)}`,
-  );
-}
-
-const isCourse = (folder: string): boolean => existsSync(join(folder, 'course.json'));
-
-function findEnclosingCourse(path: string): string | undefined {
-  if (isCourse(path)) return path;
-  return dirname(path) === path ? undefined : findEnclosingCourse(dirname(path));
-}
-
-/**
  * Grades a folder or zip file of submissions. The teacher's files are validated before any answer runs.
  *
  * @throws ArgumentError if there are no notebooks, one of the teacher's files is invalid, or a course's notebook is outside its course
@@ -146,260 +77,117 @@ function findEnclosingCourse(path: string): string | undefined {
 export async function gradeClass(folder: string, options: ClassOptions): Promise<ClassResults> {
   const warnings = new Set<string>();
   const warn: Warn = (message) => void warnings.add(message);
-  const home = findCourse(folder);
-  const settings = readCourseSettings(dirname(resolve(folder)), warn);
-  const { ownCases = settings.ownCases, students = [], regrade = false } = options;
-  const { timeZone } = settings;
-  const rosterPaths = [settings.students, students].flat();
-  const roster =
-    rosterPaths.length === 0
-      ? undefined
-      : readRoster(settings.students, [students].flat(), warn, options.notebooks?.length === 1);
-  if (options.needsWorksheet) checkWorksheets(roster?.worksheets ?? []);
+  const { regrade = false, forget } = options;
 
-  const defined = home === undefined ? NO_COURSE : await readCourseChecks(home);
-  let handouts = home === undefined ? [] : await readCourseHandouts(home, defined);
-  const course = adoptHandoutPoints(defined, handouts, warn);
-  if (home !== undefined && course !== defined) handouts = await readCourseHandouts(home, course);
-
-  const usual = home === undefined ? undefined : join(home, 'overrides.csv');
-  await mergeDownloads(options.overrides ?? usual, folder, warn);
-  const { out } = options;
-  const hidden = out && join(dirname(out), `.${basename(out)}`);
-  const recordPath = [options.overrides, usual, hidden]
-    .filter((path) => path !== undefined)
-    .map(locateMarkRecord)[0];
-  const record = new MarkRecord(recordPath, () => readResults(out));
-  const found = await surveyClass(folder, {
-    notebooks: options.notebooks,
-    course,
-    handouts,
-    roster,
-    settings: options.deadlines === undefined ? settings : { ...settings, deadlines: options.deadlines },
-    earlier: record.history.grades,
-    // Outside a course, one record may serve the downloads of different classes.
-    listRecorded: (present) =>
-      home === undefined ? [] : (record.history.files ?? deriveFiles(record, present)),
-    regrade,
-    isGiven: createGivenFileTest(home),
-    exclude: [
-      ...(options.exclude ?? []),
-      ...[options.journal, options.overrides, recordPath, ...rosterPaths].filter(
-        (path) => path !== undefined,
-      ),
-    ],
-    warn,
-  });
-  const released = home === undefined ? found.files.find(({ needsCourse }) => needsCourse) : undefined;
-  if (released !== undefined)
-    throw new ArgumentError(
-      `${released.path} is from a course with its own assignments or points, which do not apply outside it. Put the submissions into that course's \`submitted\` folder, and grade the course.`,
-    );
-  const { deadlines, onTime } = found.settings;
-  const numbered = handouts.length > 0 ? handouts : found.files;
-  checkPointsNames(
-    defined,
-    numbered.flatMap(({ assignments }) => assignments),
-    warn,
-  );
-  const path = options.overrides ?? (usual !== undefined && existsSync(usual) ? usual : undefined);
-  if (path !== undefined && usual !== undefined && existsSync(usual) && !isSameFile(path, usual))
-    warn(`${path} is used instead of ${usual}, whose marks and extensions do not count in this run.`);
-  const { selection } = found;
-  const isSelected = (notebook: string): boolean => selection?.includes(notebook) ?? true;
-  record.followRenames(createHeirFinder(record.history.grades, found.students, found.origins));
-  const readRows = (): Override[] =>
-    path === undefined ? [] : readOverrides(path, { ...found, course, record, isSelected, timeZone, warn });
-  let overrides = readRows();
-  if (path !== undefined && (await moveMisfiledMarks(path, overrides, found, record, warn)))
-    overrides = readRows();
-  if (options.forget !== undefined) {
-    const { files, note } = await forgetWork(options.forget, found, overrides, path);
+  const course = await readCourse(folder, options, warn);
+  const inputs = await readClass(folder, course, options, warn);
+  const { survey, record } = inputs;
+  if (forget !== undefined) {
+    const { files, note } = await forgetWork(forget, survey, inputs.overrides, inputs.overridesPath);
     await record.save({ ...record.history, files }, warn);
     const results = await gradeClass(folder, { ...options, forget: undefined });
     return { ...results, warnings: [note, ...results.warnings] };
   }
-  const isGraded = ({ name, isIrrelevant }: Student): boolean =>
-    !isIrrelevant || overrides.some(({ student, points }) => student === name && points !== undefined);
-  const issued = readHandoutCopies(home, found.handouts);
-  const survey = {
-    ...found,
-    students: allowForTeammates(issued, course, found.students.filter(isGraded), warn),
-  };
+  const answers = await runAnswers(inputs, options, warn);
+  const logs = openLogs(inputs, answers, warn);
+  const computed = computeGrades(inputs, answers, logs, warn);
+  const { grades, kept, findBasis } = await settleGrades(inputs, answers, logs, computed, { regrade, warn });
+  const report = reportClass(inputs, answers, grades, warn);
+  const { changes, recorded } = compareGrades(record.history.grades, grades, { findBasis, regrade, warn });
 
-  const isWanted = (file: Submission): boolean =>
-    file.handouts.length === 0 ||
-    file.assignments.some(({ id }) => mayCountElsewhere(id, survey.handouts, isSelected)) ||
-    [...file.handouts, ...file.assignments.map(({ id }) => findHandout(file, id, survey.handouts))].some(
-      (handout) => handout !== undefined && isSelected(handout.name),
-    );
-  const notebooks = survey.files.filter(
-    (file) => file.kind === 'notebook' && file.origin !== null && isWanted(file),
-  );
-  const journal = new Journal(options.journal, options.cache, warn);
-  if (selection !== undefined) journal.keepCached();
-  const earlierCells = new Set(record.history.handoutCells);
-  const answered = new Set(notebooks.flatMap(({ assignments }) => assignments.map(({ id }) => id)));
-  const results = await gradeFiles(
-    notebooks.filter(({ recorded }) => !recorded),
-    {
-      course,
-      handouts: handouts.map(recordHandout),
-      earlierCells,
-      sources: handouts.filter(
-        ({ name, assignments }) => isSelected(name) && assignments.some(({ id }) => answered.has(id)),
-      ),
-      warn,
-      ownCases,
-      listMembers: (file) =>
-        survey.students.flatMap(({ name, uploads }) =>
-          uploads.flatMap(({ group, files }) =>
-            group !== undefined && files.includes(file) ? [name, group] : [],
-          ),
-        ),
-      matchCopy: createCopyMatcher(issued, course, survey.students, warn),
-      pictures: options.pictures ?? false,
-      workers: options.workers,
-      onShortage: options.onShortage ?? warn,
-      grader: options.grader,
-      journal,
-      onProgress: options.onProgress,
-    },
-  );
-  for (const file of notebooks) if (file.recorded) results.set(file, recallAttempts(file, found.origins));
-  const moodle =
-    roster?.worksheets.map((worksheet) => linkWorksheet(worksheet, survey.students, timeZone, warn)) ?? [];
-  const moved = found.files.filter(({ path, origin }) => {
-    const old = found.origins.get(path);
-    return old !== undefined && old.origin.label !== origin?.label;
-  });
-  const times = new WorksheetTimes(record.history.worksheetTimes, moodle, moved, timeZone);
-  const log = new GradingLog(record.history.runs, survey, results, (student, file, attempt) => {
-    const target = {
-      student,
-      notebook: findHandout(file, attempt.id, survey.handouts)?.name,
-      id: attempt.id,
-    };
-    return attempt.review?.versions.every((version) => record.wasShown(target, version)) === true;
-  });
-  const hasPassed = (due: Date): boolean => !isCertainlyBefore(new Date(), due, timeZone);
-  const untimed = new UntimedWork({
-    deadlines,
-    onTime,
-    students: survey.students,
-    log,
-    isSelected,
-    hasPassed,
-  });
-  const byName = new Map(survey.students.map((student) => [student.name, student]));
-  const rules = {
-    deadlines,
-    timeZone,
-    onTime,
-    moodle,
-    times,
-    recordPath,
-    log,
-    untimed,
-    isSelected,
-    byName,
-    warn,
-  };
-  const written = new Set(
-    listAssignments(course).flatMap(({ id, rubric }) => (rubric === undefined ? [] : id)),
-  );
-  const earlier = record.history.grades;
-  // Without a course's notebooks, the student's own edition says what counts.
-  const records = {
-    course,
-    handouts: survey.handouts,
-    overrides,
-    earlier: handouts.length > 0 ? earlier : [],
-  };
-  const listKept = (student: Student<Submission>) => listKeptAssignments(student, records);
-  const judge = new LatenessJudge(rules);
-  const context = { ...rules, judge, overrides };
-  const merged = mergeGrades(survey, results, { ...context, course, listKept, record, written });
-  const computed = withholdZeros(nameGroups(merged, survey), {
-    ...context,
-    selection,
-    students: survey.students,
-  });
-  const checks = home === undefined ? new Map<string, string>() : await fingerprintOwnChecks(home);
-  const inputs = new GradeInputs({ ...context, ownCases, checks, students: byName, record });
-  const { grades: settled, kept } = keepFinalGrades(computed, indexGrades(earlier), {
-    ...{ deadlines, inputs, regrade },
-    withholdDoubtful: (grade) => withholdDoubtfulGrade(grade, byName.get(grade.student)),
-  });
-  const quietJudge = judge.copyQuietly();
-  quietJudge.rememberExtensions();
-  const grades = settled.map((grade) => ({
-    ...grade,
-    ...quietJudge.describeDeadline(grade, selectOverrides(overrides, byName.get(grade.student) as Student)),
-  }));
-  warnOfWorkNotDue(grades, deadlines, warn);
-  warnOfKeptAssignments(grades, survey.handouts, warn);
-  const files = reportFiles(found, results, { course, listKept, isWanted, warn });
-  const due = survey.handouts
-    .filter(({ name }) => grades.some((one) => one.notebook === name && one.assignment !== '' && !one.notDue))
-    .sort((a, b) => compareNames(a.name, b.name));
-  const gone = new Set(found.files.flatMap(({ path, recorded }) => (recorded ? path : [])));
-  warnOfOtherPossiblePoints(grades, due, gone, warn);
-  warnOfGaps(survey.students, overrides, deadlines, warn);
-  for (const name of selection?.filter((name) => !grades.some(({ notebook }) => notebook === name)) ?? [])
-    warn(`Nobody handed in ${name}, so it has no grades.`);
-  const findBasis = (grade: GradebookRow) => inputs.findBasis(grade);
-  const { changes, recorded } = compareGrades(earlier, grades, { findBasis, regrade, warn });
-  // Releases up to 2.0.0 did not record what they exported, so Moodle may have any of their totals.
-  const totals = [
-    ...record.history.totals,
-    ...(record.history.runs.length === 0 ? listFinalTotals(earlier, grades) : []),
-  ];
-  const handoutCells = [
-    ...new Set([...earlierCells, ...handouts.flatMap(listHandoutCells).map(fingerprintFileCell)]),
-  ];
   return {
+    ...report,
     grades,
     changes,
     kept,
-    recalled: listRecalled(grades, gone),
+    students: answers.students,
     allNotebooks: survey.handouts.map(({ name }) => name),
-    courseId: recordPath && record.id,
-    files,
-    overrides,
-    selection,
-    moodle,
-    roster: roster?.path,
-    students: survey.students,
-    handouts: due,
-    exportedTotals: totals,
-    remedies: listClassRemedies(grades, { onTime, localZone: findLocalZone() }),
+    selection: survey.selection,
+    courseId: inputs.recordPath && record.id,
+    overrides: inputs.overrides,
+    roster: course.roster?.path,
+    moodle: logs.moodle,
+    exportedTotals: listExportedTotals(record.history, grades),
     warnings: [...warnings],
-    recordAnswers(onWarning, exported = []) {
-      const all = new Map([...totals, ...exported].map((total) => [JSON.stringify(total), total]));
-      const files = home === undefined ? undefined : recordFiles(found.students, found, results, grades);
-      const history = { files, grades: recorded, totals: [...all.values()], handoutCells };
-      return record.save({ ...history, worksheetTimes: times.list(), runs: log.list() }, onWarning);
-    },
+    recordAnswers: (onWarning, exported = []) =>
+      record.save(createHistory(inputs, answers, logs, { grades, recorded, exported }), onWarning),
   };
 }
 
-function readResults(out: string | undefined): RecordedGrade[] {
-  const hasResults = out !== undefined && statSync(out, { throwIfNoEntry: false })?.isFile();
-  return hasResults ? parseEarlierGrades(readFileSync(out, 'utf8')) : [];
+/** What is known of the times of a class's work. */
+interface ClassLogs {
+  readonly moodle: readonly MoodleAssignment[];
+  /** For recording. Judging and hashing get only `timing`, through which the log cannot be changed. */
+  readonly log: GradingLog;
+  readonly timing: Timing;
 }
 
-function listRecalled(grades: readonly GradebookRow[], gone: ReadonlySet<string>): string[] {
-  const sheets = groupBy(grades, ({ student, notebook }) => `${student}, ${notebook}`);
-  return [...sheets].flatMap(([title, own]) => {
-    const paths = [...new Set(own.flatMap(listSources))].filter((path) => gone.has(path));
-    return paths.length === 0
-      ? []
-      : `${title}: ${sumFinal(own) ?? 'open'} of ${sumPossible(own)}, from ${formatList(paths)}.`;
+/** Enters this run's files and answers into the logs of earlier runs, with what the worksheets and settings say of their times. */
+function openLogs(inputs: ClassInputs, { students, byName, results }: ClassAnswers, warn: Warn): ClassLogs {
+  const { course, survey, isSelected, record, recordPath } = inputs;
+  const { timeZone } = course.settings;
+  const { deadlines, onTime } = survey.settings;
+  const { origins } = survey;
+
+  const moodle = course.roster?.worksheets.map((one) => linkWorksheet(one, students, timeZone, warn)) ?? [];
+  const listings = moodle.flatMap((assignment) =>
+    assignment.participants.map((one) => ({ ...one, assignment })),
+  );
+  const moved = survey.files.filter(({ path, origin }) => {
+    const old = origins.get(path);
+    return old !== undefined && old.origin.label !== origin?.label;
+  });
+  const times = new WorksheetTimes(record.history.worksheetTimes, moodle, moved, timeZone);
+
+  const wasShown = (student: string, file: Submission, { id, review }: Attempt): boolean => {
+    const target = { student, notebook: findHandout(file, id, survey.handouts)?.name, id };
+    return review?.versions.every((version) => record.wasShown(target, version)) === true;
+  };
+  const log = new GradingLog(record.history.runs, { students, origins }, results, wasShown);
+  const now = new Date();
+  const hasPassed = (due: Date): boolean => !isCertainlyBefore(now, due, timeZone);
+  const untimed = recordUntimedWork(log, { deadlines, onTime, students, isSelected, hasPassed });
+
+  const studentDeadlines = new StudentDeadlines({ deadlines, timeZone, now, moodle, times, byName });
+  for (const listing of listings) times.noteExtensions(listing, studentDeadlines.listExtensions(listing));
+  const rules = { deadlines, onTime, timeZone, now, studentDeadlines, isSelected, recordPath };
+  return { moodle, log, timing: { ...rules, listings, times, log, untimed } };
+}
+
+/**
+ * Computes the grades that this version gives, with marks and penalties. It records in the log the times that it relies on, and in
+ * the record the answer that each grade shows.
+ */
+function computeGrades(
+  inputs: ClassInputs,
+  { students, results }: ClassAnswers,
+  { moodle, log, timing }: ClassLogs,
+  warn: Warn,
+): GradebookRow[] {
+  const { course, survey, overrides, record } = inputs;
+  const written = listAssignments(course.checks).filter(({ rubric }) => rubric !== undefined);
+  const merged = mergeGrades({ ...survey, students }, results, {
+    course: course.checks,
+    listKept: (student) => listKept(student, inputs),
+    written: new Set(written.map(({ id }) => id)),
+    timing,
+    log,
+    overrides,
+    record,
+    warn,
+  });
+  const { selection } = survey;
+  return withholdZeros(nameGroups(merged, students), {
+    timing,
+    moodle,
+    selection,
+    students,
+    overrides,
+    warn,
   });
 }
 
-function nameGroups(grades: readonly GradebookRow[], { students }: ClassSurvey): GradebookRow[] {
+function nameGroups(grades: readonly GradebookRow[], students: ClassAnswers['students']): GradebookRow[] {
   const uploads = students.flatMap((student) => student.uploads);
   const groups = new Map(uploads.flatMap(({ files, group }) => files.map(({ path }) => [path, group])));
   return grades.map((grade) => {
@@ -408,112 +196,71 @@ function nameGroups(grades: readonly GradebookRow[], { students }: ClassSurvey):
   });
 }
 
-interface ReportOptions extends Pick<MergeOptions, 'course' | 'listKept' | 'warn'> {
-  readonly isWanted: (file: Submission) => boolean;
+interface SettledGrades {
+  readonly grades: readonly GradebookRow[];
+  /** The final grades that stay, although this version would change them. */
+  readonly kept: readonly GradeChange[];
+  /** Hashes the inputs of a grade, for the record. */
+  readonly findBasis: GradeInputs['findBasis'];
 }
 
-function reportFiles(
-  { files, students, handouts }: ClassSurvey,
-  results: ReadonlyMap<Submission, FileResult>,
-  { course, listKept, isWanted, warn }: ReportOptions,
-): FileReport[] {
-  const owners = new Map(
-    students.flatMap(({ name, uploads }) =>
-      uploads.flatMap(({ files, group }) => files.map((file) => [file, group ?? name] as const)),
-    ),
-  );
-  const judge = (file: Submission): [FileReport['status'], string] => {
-    if (file.kind === 'timestamp')
-      return [
-        'ignored',
-        file.origin?.platform
-          ? "It is part of the student's upload, so it is no evidence of the time."
-          : 'It is a submission time.',
-      ];
-    if (file.kind === 'clutter') return ['ignored', file.problem ?? ''];
-    if (!isWanted(file)) return ['ignored', 'Its notebook was not chosen for grading.'];
-    const result = file.problem ?? results.get(file);
-    if (typeof result === 'string') return ['not graded', result];
-    if ((result ?? file.assignments).length === 0) return ['not graded', 'It has no assignment.'];
-    if (result === undefined)
-      return ['not graded', "Its name does not say whose it is. Move it into its student's folder."];
-    const unlisted = result.filter(({ id }) => findHandout(file, id, handouts) === undefined);
-    const authors =
-      unlisted.length === 0
-        ? []
-        : students.filter(({ uploads }) => uploads.some((one) => one.files.includes(file)));
-    const kept = authors.flatMap(listKept);
-    const foreign = unlisted.filter(({ id }) => !kept.some((one) => one.id === id));
-    const names = foreign.map((one) =>
-      formatAssignment(file.assignments.find(({ id }) => id === one.id) ?? one),
-    );
-    const reason = `It has assignments that are in no handout of the course: ${formatList(names)}.`;
-    if (result.every((one) => foreign.includes(one) || one.verdict === 'missing'))
-      return ['not graded', reason];
-    // A sheet leaves out the practice exercises, which the student's whole notebook has.
-    const lost = foreign.filter(({ of, verdict }) => of > 0 && verdict !== 'not started');
-    const retired = lost.filter(({ id }) =>
-      file.handouts.some((one) => findRetired(one, id, handouts, course)),
-    );
-    const remedy =
-      retired.length === 0
-        ? ''
-        : ` To count ${formatList(retired.map(({ id }) => `#${id}`))} for this student, enter the points in the overrides.`;
-    if (lost.length > 0) warn(`${file.path} is graded in part. ${reason}${remedy}`);
-    if (file.recorded)
-      return ['graded', 'It is no longer among the submissions, so its recorded grades count.'];
-    return ['graded', describeUnplacedCells(result[0]?.review?.unplacedCells ?? [])];
-  };
-  return files.map((file) => {
-    const [status, reason] = judge(file);
-    return {
-      path: file.path,
-      student: owners.get(file) ?? '',
-      notebook: file.handouts[0]?.name ?? '',
-      status,
-      reason,
-    };
+/** Restores the final grades whose inputs are the same, and tells each grade its student's deadline. */
+async function settleGrades(
+  { course, record, overrides }: ClassInputs,
+  { byName }: ClassAnswers,
+  { log, timing }: ClassLogs,
+  computed: readonly GradebookRow[],
+  { regrade, warn }: { readonly regrade: boolean; readonly warn: Warn },
+): Promise<SettledGrades> {
+  const checks =
+    course.home === undefined ? new Map<string, string>() : await fingerprintOwnChecks(course.home);
+  const { ownCases } = course.settings;
+  const inputs = new GradeInputs({ timing, ownCases, checks, students: byName, overrides, record, warn });
+  const { grades, kept, compared } = keepFinalGrades(computed, indexGrades(record.history.grades), {
+    deadlines: timing.deadlines,
+    inputs,
+    regrade,
+    withholdDoubtful: (grade) => withholdDoubtfulGrade(grade, byName.get(grade.student)),
   });
+  // The next run can repeat a hash only if the log has the time that went into it. A row without an id is for a file, and has no hash.
+  log.recordTimes(inputs.listSightings([...compared, ...grades.filter(({ id }) => id !== '')]));
+
+  const addDeadline = (grade: GradebookRow): GradebookRow => {
+    const rows = selectOverrides(overrides, byName.get(grade.student) as Student);
+    return { ...grade, ...timing.studentDeadlines.describe(grade, rows) };
+  };
+  return { grades: grades.map(addDeadline), kept, findBasis: (grade) => inputs.findBasis(grade) };
 }
 
-/** Warns of students whose zeros may be a mistake, and of overrides without effect. */
-function warnOfGaps(
-  students: ClassSurvey['students'],
-  overrides: readonly Override[],
-  deadlines: Deadlines | null,
-  warn: Warn,
-): void {
-  const list = (text: string, some: readonly { readonly name: string }[]): void => {
-    if (some.length > 0) warn(`${text}: ${some.map(({ name }) => name).join('; ')}.`);
+/** Releases up to 2.0.0 did not record what they exported, so Moodle may have any of their totals. */
+const listExportedTotals = (earlier: GradingHistory, grades: readonly GradebookRow[]): RecordedTotal[] => [
+  ...earlier.totals,
+  ...(earlier.runs.length === 0 ? listFinalTotals(earlier.grades, grades) : []),
+];
+
+interface RunOutcome {
+  readonly grades: readonly GradebookRow[];
+  /** The grades to record, with those of the notebooks that this run has not graded. */
+  readonly recorded: readonly RecordedGrade[];
+  /** The totals that this run has put into Moodle's worksheet. */
+  readonly exported: readonly RecordedTotal[];
+}
+
+/** Collects what this run leaves for the next. */
+function createHistory(
+  { course, survey, record }: ClassInputs,
+  { results }: ClassAnswers,
+  { log, timing }: ClassLogs,
+  { grades, recorded, exported }: RunOutcome,
+): GradingHistory {
+  const totals = [...listExportedTotals(record.history, grades), ...exported];
+  const cells = course.handouts.flatMap(listHandoutCells).map(fingerprintFileCell);
+  return {
+    files: course.home === undefined ? undefined : recordFiles(survey.students, survey, results, grades),
+    grades: recorded,
+    totals: [...new Map(totals.map((total) => [JSON.stringify(total), total])).values()],
+    handoutCells: [...new Set([...record.history.handoutCells, ...cells])],
+    worksheetTimes: timing.times.list(),
+    runs: log.list(),
   };
-  const absent = students.filter(({ uploads }) => uploads.length === 0);
-  const present = students.filter(({ uploads }) => uploads.length > 0);
-  list(
-    'These students on the roster handed in nothing',
-    absent.filter((one) => !one.mayHaveSubmitted),
-  );
-  list(
-    'These students on the roster have no submission and no total, since one that could not be matched may be theirs',
-    absent.filter((one) => one.mayHaveSubmitted),
-  );
-  if (present.some((one) => one.mayHaveSubmitted))
-    warn(
-      'Until every submission matches the roster, a notebook that a student seems not to have handed in has no total.',
-    );
-  list(
-    'These students handed in no notebook that could be graded',
-    present.filter(
-      ({ uploads }) =>
-        !uploads.some(({ files }) =>
-          files.some(({ kind, handouts }) => kind === 'notebook' && handouts.length > 0),
-        ),
-    ),
-  );
-  for (const { student, notebook, extension, daysLate } of overrides) {
-    const hasDeadline = notebook === undefined ? deadlines !== null : deadlines?.due.has(notebook);
-    if (!hasDeadline && (extension ?? daysLate) !== undefined)
-      warn(
-        `The overrides change a deadline of ${student}, but course.json has no deadline for ${notebook ?? 'any notebook'}.`,
-      );
-  }
 }

@@ -2,7 +2,9 @@
 
 import { formatAnswerKey, type GradebookRow, selectOverrides } from '../gradebook/gradebook.js';
 import { isDependencyFingerprint, listAnswerDependencies } from '../gradebook/marked-figures.js';
-import { findDecidingRow, type LatenessJudge } from '../lateness/lateness.node.js';
+import type { Sighting } from '../lateness/grading-log.node.js';
+import { findDecidingRow } from '../lateness/student-deadlines.node.js';
+import { findLastUpload, fingerprintTiming, sightHashedStamp, type Timing } from '../lateness/timing.node.js';
 import type { Basis } from '../record/changed-grades.js';
 import type { MarkRecord } from '../record/mark-record.node.js';
 import type { Student } from '../roster/identify-students.node.js';
@@ -11,17 +13,17 @@ import type { Override } from '../settings/override-rows.js';
 import { getChecksum, listWork, type Submission } from '../submissions/find-submissions.node.js';
 import { hasAssignment } from '../submissions/identify-notebook.js';
 import { fingerprint } from '../text/fingerprint.node.js';
+import type { Warn } from '../text/read-text.node.js';
 
 export interface InputSources {
-  readonly deadlines: Deadlines | null;
-  readonly timeZone: string | undefined;
+  readonly timing: Timing;
   readonly ownCases: boolean;
   /** The fingerprint of the source of each of the course's own assignments, by id. */
   readonly checks: ReadonlyMap<string, string>;
   readonly students: ReadonlyMap<string, Student<Submission>>;
   readonly overrides: readonly Override[];
   readonly record: MarkRecord;
-  readonly judge: LatenessJudge;
+  readonly warn: Warn;
 }
 
 /** Returns the percentage of the points that the late penalty leaves. */
@@ -36,10 +38,9 @@ export class GradeInputs {
   }
 
   findBasis(grade: GradebookRow): Basis {
-    const { deadlines, timeZone = '', ownCases, checks, record, judge } = this.sources;
+    const { timing, ownCases, checks, record, warn } = this.sources;
     const { file, of, id, notebook, late = 0 } = grade;
-    const { student, rows, daysLate } = this.findStudent(grade);
-    const own = student.uploads.flatMap(({ files }) => files);
+    const { student, own, rows, daysLate } = this.findStudent(grade);
     const relevant = listWork(student.uploads).filter(
       (one) =>
         one.handouts.length === 0 ||
@@ -50,22 +51,30 @@ export class GradeInputs {
     const mark = rows.find(
       (row) => row.points !== undefined && formatAnswerKey({ ...row, student: student.name }) === key,
     );
-    const timing = judge.fingerprintTiming(grade, own, rows);
+    const deadline = timing.studentDeadlines.find(student.name, notebook, rows, warn);
+    const times = fingerprintTiming(timing, grade, own, deadline);
     // A new upload that may be the student's reopens a final grade, as a new time does.
     const doubtful = student.listDoubtfulUploads?.(notebook) ?? [];
     return {
       ...{ file, of, late },
       answer: record.getShown(grade).toSorted().join(' '),
       mark: grade.review?.mark?.points,
-      share: computeShare(deadlines, late),
-      timing: doubtful.length === 0 ? timing : fingerprint([timing, doubtful]),
+      share: computeShare(timing.deadlines, late),
+      timing: doubtful.length === 0 ? times : fingerprint([times, doubtful]),
       dependencies: record.listShown(grade).present.filter(isDependencyFingerprint),
       files: fingerprint(relevant.map(getChecksum).sort()),
       decisions: fingerprint([mark?.points, mark?.answerId, daysLate]),
       course: fingerprint([ownCases, checks.get(id)]),
-      zone: timeZone,
-      lastUpload: judge.findLastUpload(grade, own),
+      zone: timing.timeZone ?? '',
+      lastUpload: findLastUpload(timing, grade, own),
     };
+  }
+
+  /** Lists the times that go into the hashes of these grades, for the log. */
+  listSightings(grades: readonly GradebookRow[]): Sighting[] {
+    return grades.flatMap(
+      (grade) => sightHashedStamp(this.sources.timing, grade, this.findStudent(grade).own) ?? [],
+    );
   }
 
   /** Whether the student's code that an answer uses is as it was. Releases up to 2.0.0 recorded it only for their last results. */
@@ -88,6 +97,7 @@ export class GradeInputs {
   private findStudent({ student: name, notebook }: GradebookRow) {
     const student = this.sources.students.get(name) as Student<Submission>;
     const rows = selectOverrides(this.sources.overrides, student);
-    return { student, rows, daysLate: findDecidingRow(rows, notebook, 'daysLate')?.daysLate };
+    const own = student.uploads.flatMap(({ files }) => files);
+    return { student, own, rows, daysLate: findDecidingRow(rows, notebook, 'daysLate')?.daysLate };
   }
 }

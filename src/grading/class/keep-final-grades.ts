@@ -28,15 +28,16 @@ export interface KeepingOptions {
 /**
  * Gives each grade its recorded points, if its inputs are the same.
  *
- * @returns the grades, and what this version would have changed
+ * @returns the grades, what this version would have changed, and the grades whose inputs it has `compared` with the record
  */
 export function keepFinalGrades(
   computed: readonly GradebookRow[],
   recorded: ReadonlyMap<string, RecordedGrade>,
   options: KeepingOptions,
-): { readonly grades: GradebookRow[]; readonly kept: GradeChange[] } {
+): { readonly grades: GradebookRow[]; readonly kept: GradeChange[]; readonly compared: GradebookRow[] } {
   const { deadlines, inputs, regrade, withholdDoubtful } = options;
   const kept: GradeChange[] = [];
+  const compared: GradebookRow[] = [];
   const grades = computed.map((own) => {
     const grade = withholdDoubtful(own);
     const old = recorded.get(formatAnswerKey(grade));
@@ -45,6 +46,7 @@ export function keepFinalGrades(
     // `unmatched` stands for work that may be the student's, and that the final grade did not count.
     if (own.unmatched || old.notebook !== grade.notebook) return grade;
     const { basis, points } = old;
+    if (basis) compared.push(grade);
     if (!(basis ? hasSameInputs(grade, points, basis, inputs) : mayHaveSameInputs(grade, points)))
       return grade;
     const restored = restoreGrade(own, points, basis, deadlines);
@@ -57,7 +59,7 @@ export function keepFinalGrades(
     kept.push({ student, notebook, id, assignment, before: points, after, cause: explain(grade, restored) });
     return restored;
   });
-  return { grades, kept };
+  return { grades, kept, compared };
 }
 
 /** An input that an earlier release did not record counts as the same, and is recorded from now on. */

@@ -11,11 +11,15 @@ import {
   formatAnswerKey,
   type GradebookRow,
   isPending,
+  type Lateness,
   selectOverrides,
 } from '../gradebook/gradebook.js';
 import { listAnswerDependencies } from '../gradebook/marked-figures.js';
 import { listFigures, listFingerprints, NOT_IN_COPY } from '../gradebook/review.js';
-import type { LatenessJudge, LatenessRules } from '../lateness/lateness.node.js';
+import type { GradingLog } from '../lateness/grading-log.node.js';
+import { judgeLateness, type Work } from '../lateness/lateness.node.js';
+import { type Assumption, reportAssumptions } from '../lateness/lateness-notices.js';
+import type { Timing } from '../lateness/timing.node.js';
 import { applyMark, recognizeAnswer } from '../marking/apply-mark.node.js';
 import {
   findAttachments,
@@ -37,15 +41,18 @@ import type { Warn } from '../text/read-text.node.js';
 import type { KeptAssignment } from './retired-assignments.js';
 import type { ClassSurvey } from './survey-class.node.js';
 
-export interface MergeOptions extends Pick<LatenessRules, 'deadlines' | 'isSelected' | 'warn'> {
+export interface MergeOptions {
   readonly course: CourseChecks;
   /** Lists the retired assignments that count for a student. */
   readonly listKept: (student: Student<Submission>) => readonly KeptAssignment[];
-  readonly judge: LatenessJudge;
+  readonly timing: Timing;
+  /** Receives the times that the grades rest on. */
+  readonly log: GradingLog;
   readonly overrides: readonly Override[];
   readonly record: MarkRecord;
   /** The ids of the written answers. */
   readonly written: ReadonlySet<string>;
+  readonly warn: Warn;
 }
 
 /** Finds the handout under which an answer in a file counts. It may have been copied from another notebook. */
@@ -56,7 +63,7 @@ export const findHandout = (file: Submission, id: string, all: readonly Handout[
 export const mayCountElsewhere = (
   id: string,
   handouts: readonly Handout[],
-  isSelected: MergeOptions['isSelected'],
+  isSelected: Timing['isSelected'],
 ): boolean =>
   handouts.some(
     (handout) => isSelected(handout.name) && hasAssignment(handout, id) && hasMoved(handout.name, id),
@@ -71,19 +78,28 @@ const listFiles = ({ uploads }: Student<Submission>): Submission[] => uploads.fl
 export function mergeGrades(
   survey: ClassSurvey,
   results: ReadonlyMap<Submission, FileResult>,
-  { course, listKept, deadlines, judge, isSelected, overrides, record, written, warn }: MergeOptions,
+  { course, listKept, timing, log, overrides, record, written, warn }: MergeOptions,
 ): GradebookRow[] {
   const { students, handouts } = survey;
+  const { deadlines, isSelected } = timing;
   const penalize = (late: number | undefined, points: number): number =>
     deadlines === null ? points : applyLatePenalty(deadlines, late ?? 0, points);
-  // An attachment's lateness is only shown to the marker, so it needs no warnings.
-  const attachmentJudge = judge.copyQuietly();
   const submitted = new Set(students.flatMap(listFiles).flatMap((file) => file.handouts));
   const judged: GradebookRow[] = [];
+  const assumptions: Assumption[] = [];
+
+  function judgeAndRecord(work: Work): Lateness {
+    const judgement = judgeLateness(timing, work);
+    log.recordTimes(judgement.sightings);
+    assumptions.push(...judgement.assumptions);
+    for (const warning of judgement.warnings) warn(warning);
+    return judgement.lateness;
+  }
 
   function mergeStudent(student: Student<Submission>): GradebookRow[] {
     const files = listFiles(student);
     const own = selectOverrides(overrides, student);
+    const author = { student: student.name, own: files, overrides: own };
     // A group whose members are unknown is listed like a student. Its untouched copy is all that it handed in.
     const isGroup = student.entry === undefined && student.uploads.every(({ group }) => group !== undefined);
     const listDecided = (key: string): Override[] =>
@@ -97,7 +113,7 @@ export function mergeGrades(
         const notebook =
           findHandout(file, attempt.id, handouts)?.name ?? kept.find(({ id }) => id === attempt.id)?.notebook;
         if (notebook === undefined || !isWanted(notebook, attempt.id)) return [];
-        const lateness = judge.judge(student.name, file, notebook, files, own, attempt);
+        const lateness = judgeAndRecord({ ...author, notebook, file, attempt });
         const row = { student: student.name, notebook, ...attempt, ...lateness, file: file.path };
         return [recognizeAnswer(row, listDecided(formatAnswerKey(row)), record)];
       });
@@ -125,10 +141,12 @@ export function mergeGrades(
     const listStandIns = (handout: Handout): Submission[] =>
       isUntouched(handout) ? findStandIns(student, handout, survey, isGraded) : [];
     const listAttachments = (handout: Handout): Attachment[] =>
-      findAttachments(student, handout, survey, isGraded).map((file) => ({
-        file,
-        ...attachmentJudge.judge(student.name, file, handout.name, files, own),
-      }));
+      findAttachments(student, handout, survey, isGraded).map((file) => {
+        // An attachment's lateness is only shown to the marker, so it needs no warnings.
+        const { lateness, sightings } = judgeLateness(timing, { ...author, notebook: handout.name, file });
+        log.recordTimes(sightings);
+        return { file, ...lateness };
+      });
     const mayBeUnmatched = (handout: Handout): boolean =>
       student.mayHaveSubmitted?.(handout.name) === true &&
       (isGroup ? attempts.every(({ notebook }) => notebook !== handout.name) : isUntouched(handout));
@@ -154,7 +172,7 @@ export function mergeGrades(
           };
       const source = standIns[0] ?? copies[0];
       const lateness = source
-        ? judge.judge(student.name, source, handout.name, files, own)
+        ? judgeAndRecord({ ...author, notebook: handout.name, file: source })
         : findDaysLate(own, handout.name);
       return {
         student: student.name,
@@ -256,7 +274,7 @@ export function mergeGrades(
 
   const grades = students.flatMap(mergeStudent);
   warnOfVersions(students, results, warn);
-  judge.reportAssumptions(judged);
+  reportAssumptions(assumptions, judged, timing.recordPath, warn);
   warnOfAddedAssignments(grades, warn);
   return grades;
 }

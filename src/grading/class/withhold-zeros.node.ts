@@ -1,24 +1,28 @@
 import { groupBy } from '../../util/algorithms/collections.js';
 import { quoteForShell } from '../../util/text/shell-quote.node.js';
 import { awaitsMark, type GradebookRow, NO_ZONE, selectOverrides } from '../gradebook/gradebook.js';
-import type { LatenessJudge, LatenessRules } from '../lateness/lateness.node.js';
+import type { Timing } from '../lateness/timing.node.js';
 import type { Student } from '../roster/identify-students.node.js';
 import type { Deadlines } from '../settings/deadlines.js';
 import type { Override } from '../settings/override-rows.js';
+import type { MoodleAssignment } from '../submissions/moodle-assignments.node.js';
 import type { Warn } from '../text/read-text.node.js';
 import { formatStudents } from './class-remedies.js';
 
-export interface WithholdOptions extends Pick<LatenessRules, 'deadlines' | 'moodle' | 'warn'> {
+export interface WithholdOptions {
   /** The notebooks that the teacher has named, and which are therefore due unless a deadline says otherwise. */
   readonly selection: readonly string[] | undefined;
   readonly students: readonly Student[];
   readonly overrides: readonly Override[];
-  readonly judge: LatenessJudge;
+  readonly timing: Timing;
+  readonly moodle: readonly MoodleAssignment[];
+  readonly warn: Warn;
 }
 
 /** Marks the zeros that are not final: for work that is not due, or that Moodle has and the download lacks. */
 export function withholdZeros(grades: readonly GradebookRow[], options: WithholdOptions): GradebookRow[] {
-  const { deadlines, moodle, selection, students, overrides, judge, warn } = options;
+  const { timing, moodle, selection, students, overrides, warn } = options;
+  const { deadlines, studentDeadlines } = timing;
   const started = new Set(grades.filter(isStarted).map(({ notebook }) => notebook));
   // Students hand in whole folders, with the notebooks of later weeks.
   const isUntouched = (notebook: string): boolean => started.size > 0 && !started.has(notebook);
@@ -43,18 +47,19 @@ export function withholdZeros(grades: readonly GradebookRow[], options: Withhold
     const unlikely = isUntouched(notebook) ? own.filter(({ ungraded }) => ungraded) : [];
     if (zeros.length + unlikely.length === 0) continue;
     const decisions = selectOverrides(overrides, students.find(({ name }) => name === student) as Student);
-    const doubt = judge.explainOpenDeadline(student, notebook, decisions);
-    if ((isUntouched(notebook) && mayBeUnassigned(notebook)) || judge.isAhead(student, notebook, decisions)) {
+    const deadline = studentDeadlines.findState(student, notebook, decisions, warn);
+    if ((isUntouched(notebook) && mayBeUnassigned(notebook)) || deadline.kind === 'ahead') {
       for (const zero of zeros) replaced.set(zero, { ...zero, notDue: true });
       for (const grade of unlikely) {
         const { ungraded: _, review: __, lateUnknown: ___, ...rest } = grade;
         const verdict = grade.verdict === 'by hand' ? 'not started' : grade.verdict;
         replaced.set(grade, { ...rest, verdict, notDue: true });
       }
-    } else if (doubt !== undefined) {
-      if (doubt !== NO_ZONE)
-        warn(`The deadline of ${student} is unknown, so ${notebook} has no total. ${doubt}`);
-      for (const zero of zeros) replaced.set(zero, { ...zero, lateUnknown: doubt });
+    } else if (deadline.kind === 'unknown') {
+      const { reason } = deadline;
+      if (reason !== NO_ZONE)
+        warn(`The deadline of ${student} is unknown, so ${notebook} has no total. ${reason}`);
+      for (const zero of zeros) replaced.set(zero, { ...zero, lateUnknown: reason });
     } else if (
       isInMoodleOnly(student, notebook) &&
       own.every(({ file, verdict }) => file === undefined || verdict === 'not started')

@@ -1,6 +1,9 @@
-/*
+/**
  * Remembers in which run the grader first saw each version of a student's work, and each time that the teacher gave. A time
  * vouches only for the versions that were there when it was first graded.
+ *
+ * Say that run 1 sees Ada's notebook with a `timestamp.txt`, and run 2 sees one of her answers changed. The time then vouches for
+ * her other answers, which are from run 1, but not for the changed one.
  */
 import { groupBy } from '../../util/algorithms/collections.js';
 import type { Attempt, FileResult, LoggedRun } from '../gradebook/gradebook.js';
@@ -24,6 +27,16 @@ export interface LoggedTime {
   readonly run: number;
 }
 
+/** The present value of a source of times, such as a `timestamp.txt`. */
+export interface Sighting {
+  readonly source: string;
+  readonly value: string;
+  /** Those that the source is about. */
+  readonly files: readonly Submission[];
+  /** Another name for the source, by which a new one takes over the values of the one that it replaces. */
+  readonly alias?: string;
+}
+
 /** Who handed in what. */
 interface ClassWork {
   readonly students: readonly Student<Submission>[];
@@ -33,6 +46,9 @@ interface ClassWork {
 
 /** Stands for all runs of releases that kept no log. */
 const BEFORE_LOG = 0;
+
+/** The log, for those who must not change it. */
+export type ReadonlyLog = Omit<GradingLog, 'recordTimes' | 'forgetTimes'>;
 
 export class GradingLog {
   private readonly dates: (string | null)[];
@@ -110,23 +126,13 @@ export class GradingLog {
     return new Date(this.dates.slice(run).find((date) => date !== null) as string);
   }
 
-  /**
-   * Notes the present value of a source of times, such as a `timestamp.txt`, and returns all the values that it has had.
-   *
-   * @param files those that the source is about
-   * @param alias another name for the source, by which a new one takes over the values of the one that it replaces
-   */
-  noteTime(
-    source: string,
-    value: string,
-    files: readonly Submission[],
-    alias = source,
-  ): readonly LoggedTime[] {
-    const known = [...(this.times.get(source) ?? this.times.get(alias) ?? [])];
-    const isOld = known.length === 0 && files.some((file) => this.carriedOver.has(file));
-    if (known.at(-1)?.value !== value) known.push({ value, run: isOld ? BEFORE_LOG : this.present });
-    this.times.set(source, known).set(alias, known);
-    return known;
+  /** Returns all the values that the last sighting's source will have had once these are recorded. It changes nothing. */
+  previewTimes(sightings: readonly Sighting[]): readonly LoggedTime[] {
+    return this.draftTimes(sightings).get(sightings.at(-1)?.source ?? '') ?? [];
+  }
+
+  recordTimes(sightings: readonly Sighting[]): void {
+    for (const [source, times] of this.draftTimes(sightings)) this.times.set(source, times);
   }
 
   forgetTimes(source: string): void {
@@ -147,6 +153,19 @@ export class GradingLog {
         times: (times.get(run) ?? []).map(({ source, value }) => ({ source, value })),
       }))
       .filter((_, run) => run < this.present || versions.has(run) || times.has(run));
+  }
+
+  /** Returns the values of these sightings' sources and aliases, with the new ones added. */
+  private draftTimes(sightings: readonly Sighting[]): Map<string, LoggedTime[]> {
+    const draft = new Map<string, LoggedTime[]>();
+    const find = (name: string): LoggedTime[] | undefined => draft.get(name) ?? this.times.get(name);
+    for (const { source, value, files, alias = source } of sightings) {
+      const known = [...(find(source) ?? find(alias) ?? [])];
+      const isOld = known.length === 0 && files.some((file) => this.carriedOver.has(file));
+      if (known.at(-1)?.value !== value) known.push({ value, run: isOld ? BEFORE_LOG : this.present });
+      draft.set(source, known).set(alias, known);
+    }
+    return draft;
   }
 
   /** @param owners those under whom the file has been graded. It is no newer for having been in the wrong folder. */

@@ -1,16 +1,20 @@
-/* `onTime` and Canvas's downloads say that work is on time without giving a time. This decides which versions they cover. */
+/**
+ * `onTime` and Canvas's downloads say that work is on time without giving a time. This decides which versions they cover.
+ *
+ * Say that the teacher lists a notebook under `onTime` after its deadline, and grades it. The setting covers the versions of that
+ * run, but not one that Ada hands in a week later.
+ */
 import { groupBy } from '../../util/algorithms/collections.js';
 import type { Student } from '../roster/identify-students.node.js';
 import type { Deadlines } from '../settings/deadlines.js';
 import { listWork, type Submission } from '../submissions/find-submissions.node.js';
-import type { GradingLog, Version } from './grading-log.node.js';
+import type { GradingLog, ReadonlyLog, Version } from './grading-log.node.js';
 
 export interface UntimedOptions {
   readonly deadlines: Deadlines | null;
   /** The notebooks whose submissions count as on time if they have no time. */
   readonly onTime: readonly string[];
   readonly students: readonly Student<Submission>[];
-  readonly log: GradingLog;
   /** Whether a notebook is graded in this run. */
   readonly isSelected: (notebook: string) => boolean;
   readonly hasPassed: (due: Date) => boolean;
@@ -34,47 +38,71 @@ const [AHEAD, PASSED] = ['before the deadline', 'after the deadline'];
 export const hasLateMarker = ({ origin }: Submission): boolean =>
   origin?.platform === 'Canvas' && !origin.isQuiz;
 
+/** The periods of a notebook's two settings. */
+interface Periods {
+  readonly onTime: Period;
+  readonly canvas: Period;
+}
+
+/** Records in the log that this run grades each notebook before or after its deadline, and returns what the settings then cover. */
+export function recordUntimedWork(log: GradingLog, options: UntimedOptions): UntimedWork {
+  const { deadlines, onTime, students, isSelected, hasPassed } = options;
+  const work = students.flatMap(({ name, uploads }) =>
+    listWork(uploads)
+      .filter(({ isUntouched }) => !isUntouched)
+      .flatMap((file) =>
+        file.handouts.map((one) => ({ ...log.findVersion(name, file), notebook: one.name })),
+      ),
+  );
+  const periods = new Map<string, Periods>();
+  for (const [notebook, same] of groupBy(work, (one) => one.notebook)) {
+    const due = deadlines?.due.get(notebook);
+    if (due === undefined || !isSelected(notebook)) continue;
+    const recordPeriod = (source: string): Period => {
+      const sightings = [
+        { source, value: hasPassed(due) ? PASSED : AHEAD, files: same.map(({ file }) => file) },
+      ];
+      const times = log.previewTimes(sightings);
+      log.recordTimes(sightings);
+      const [first, latest] = [times[0], times.at(-1)];
+      return { first: first?.run ?? Infinity, last: latest?.value === PASSED ? latest.run : Infinity };
+    };
+    const isListed = onTime.includes(notebook);
+    if (!isListed) log.forgetTimes(`onTime ${notebook}`);
+    periods.set(notebook, {
+      onTime: isListed ? recordPeriod(`onTime ${notebook}`) : UNBOUNDED,
+      canvas: recordPeriod(`Canvas ${notebook}`),
+    });
+  }
+  return new UntimedWork(log, deadlines, work, periods);
+}
+
 export class UntimedWork {
-  private readonly options: UntimedOptions;
-  private readonly periods = new Map<string, { readonly onTime: Period; readonly canvas: Period }>();
+  private readonly log: ReadonlyLog;
+  private readonly deadlines: Deadlines | null;
+  private readonly periods: ReadonlyMap<string, Periods>;
   private readonly downloads: ReadonlyMap<string | undefined, readonly Work[]>;
 
-  constructor(options: UntimedOptions) {
-    this.options = options;
-    const { deadlines, onTime, students, log, isSelected, hasPassed } = options;
-    const work = students.flatMap(({ name, uploads }) =>
-      listWork(uploads)
-        .filter(({ isUntouched }) => !isUntouched)
-        .flatMap((file) =>
-          file.handouts.map((one) => ({ ...log.findVersion(name, file), notebook: one.name })),
-        ),
-    );
+  /** @param periods by notebook */
+  constructor(
+    log: ReadonlyLog,
+    deadlines: Deadlines | null,
+    work: readonly Work[],
+    periods: UntimedWork['periods'],
+  ) {
+    this.log = log;
+    this.deadlines = deadlines;
+    this.periods = periods;
     this.downloads = groupBy(
       work.filter(({ file }) => hasLateMarker(file)),
       ({ file }) => file.origin?.download,
     );
-    for (const [notebook, same] of groupBy(work, (one) => one.notebook)) {
-      const due = deadlines?.due.get(notebook);
-      if (due === undefined || !isSelected(notebook)) continue;
-      const notePeriod = (source: string): Period => {
-        const files = same.map(({ file }) => file);
-        const times = log.noteTime(source, hasPassed(due) ? PASSED : AHEAD, files);
-        const [first, latest] = [times[0], times.at(-1)];
-        return { first: first?.run ?? Infinity, last: latest?.value === PASSED ? latest.run : Infinity };
-      };
-      const isListed = onTime.includes(notebook);
-      if (!isListed) log.forgetTimes(`onTime ${notebook}`);
-      this.periods.set(notebook, {
-        onTime: isListed ? notePeriod(`onTime ${notebook}`) : UNBOUNDED,
-        canvas: notePeriod(`Canvas ${notebook}`),
-      });
-    }
   }
 
   /** Explains why `onTime` does not cover a version. Returns undefined if it does. */
   explainLaterThanSetting(student: string, { file, run }: Version, notebook: string): string | undefined {
     const { first, last } = this.periods.get(notebook)?.onTime ?? UNBOUNDED;
-    const start = this.options.log.findStart(student, file, notebook);
+    const start = this.log.findStart(student, file, notebook);
     return run <= Math.min(last, Math.max(first, start))
       ? undefined
       : 'It came after the work that was first graded with "onTime", and has no time of its own.';
@@ -92,7 +120,7 @@ export class UntimedWork {
     files: readonly Submission[],
   ): string | undefined {
     const { file, run } = version;
-    const { deadlines, log } = this.options;
+    const { deadlines, log } = this;
     const { first, last } = this.periods.get(notebook)?.canvas ?? UNBOUNDED;
     const start = log.findStart(student, file, notebook);
     const own = this.downloads.get(file.origin?.download) ?? [];

@@ -26,6 +26,9 @@ export interface Participant {
   readonly uploads: readonly Upload<Submission>[];
 }
 
+/** A student's row in a worksheet. */
+export type Listing = Participant & { readonly assignment: MoodleAssignment };
+
 export function linkWorksheet(
   worksheet: Worksheet,
   students: readonly Student<Submission>[],
