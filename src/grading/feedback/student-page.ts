@@ -4,8 +4,8 @@ import { renderMessage } from '../../notebook/display-feedback.js';
 import { groupBy } from '../../util/algorithms/collections.js';
 import { listCountedFiles } from '../gradebook/counted-versions.js';
 import {
-  awaitsMark,
   type FileReport,
+  findEnding,
   type Gradebook,
   type GradebookRow,
   isFinal,
@@ -132,14 +132,19 @@ function renderAnswer(
 /** Shows the points before the late penalty, which `renderLateness` then deducts. */
 function renderFeedback(grade: GradebookRow): string {
   const { verdict, of, message, mistake } = grade;
-  if (grade.notDue) {
-    const hint =
-      verdict === 'missing' || verdict === 'not started' ? '' : ` ${renderMessage(message, mistake)}`;
-    return `<p><strong>Not due yet</strong> (up to ${of} points).${hint}</p>`;
+  switch (findEnding(grade).kind) {
+    case 'not due': {
+      const hint =
+        verdict === 'missing' || verdict === 'not started' ? '' : ` ${renderMessage(message, mistake)}`;
+      return `<p><strong>Not due yet</strong> (up to ${of} points).${hint}</p>`;
+    }
+    case 'unmatched':
+    case 'awaits mark':
+      return `<p class="pending"><strong>Awaits your teacher</strong> (up to ${of} points). ${renderMessage(message)}</p>`;
+    case 'late unknown':
+    case 'final':
+      return renderGrade({ ...grade, points: grade.pointsBeforePenalty ?? grade.points });
   }
-  return awaitsMark(grade) || grade.unmatched
-    ? `<p class="pending"><strong>Awaits your teacher</strong> (up to ${of} points). ${renderMessage(message)}</p>`
-    : renderGrade({ ...grade, points: grade.pointsBeforePenalty ?? grade.points });
 }
 
 /** Names the file that an answer's points are for, if the student has handed in several versions. */

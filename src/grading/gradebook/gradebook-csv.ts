@@ -4,6 +4,7 @@ import { distinct, groupBy } from '../../util/algorithms/collections.js';
 import { escapeFormula } from '../settings/override-rows.js';
 import {
   type CourseGrade,
+  findFinalPoints,
   findPossible,
   type Gradebook,
   isFinal,
@@ -39,7 +40,7 @@ export function formatGradesCsv(grades: readonly CourseGrade[]): string {
     ],
     ...grades.map((grade) => [
       ...[grade.student, grade.notebook, grade.assignment].map(escapeFormula),
-      ...[isFinal(grade) ? grade.points : '', grade.of, grade.verdict],
+      ...[findFinalPoints(grade) ?? '', grade.of, grade.verdict],
       grade.verdict === 'right'
         ? ''
         : escapeFormula(`${grade.notDue ? 'This is not due yet. ' : ''}${grade.message}`),
@@ -56,7 +57,7 @@ export function formatGradesCsv(grades: readonly CourseGrade[]): string {
 export function formatGradesJson(grades: readonly CourseGrade[]): string {
   const rows = grades.map((grade) => {
     const { html: _, answer: __, mistake: ___, ...row } = toCourseGrade(grade);
-    return isFinal(grade) ? row : { ...row, points: null };
+    return { ...row, points: findFinalPoints(grade) ?? null };
   });
   return `${JSON.stringify(rows, null, 2)}\n`;
 }

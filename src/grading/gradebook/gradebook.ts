@@ -139,8 +139,36 @@ export const awaitsMark = ({ verdict, ungraded }: CourseGrade): boolean =>
 export const isPending = (grade: CourseGrade): boolean =>
   awaitsMark(grade) || grade.lateUnknown !== undefined || grade.unmatched === true;
 
+/** How the grading of an answer has ended. Only a final grade has points to export. */
+export type Ending =
+  | { readonly kind: 'final'; readonly points: number }
+  /** The student may still hand in an answer. */
+  | { readonly kind: 'not due' }
+  /** An upload that does not count for the student may be theirs. */
+  | { readonly kind: 'unmatched' }
+  | { readonly kind: 'awaits mark' }
+  | { readonly kind: 'late unknown'; readonly reason: string };
+
+/**
+ * Finds a grade's ending. Several of its flags can hold at once: a PDF without a time is both `ungraded` and `lateUnknown`. The
+ * ending is then the one that must be resolved first, here `awaits mark`.
+ */
+export function findEnding(grade: CourseGrade): Ending {
+  if (grade.notDue) return { kind: 'not due' };
+  if (grade.unmatched) return { kind: 'unmatched' };
+  if (awaitsMark(grade)) return { kind: 'awaits mark' };
+  if (grade.lateUnknown !== undefined) return { kind: 'late unknown', reason: grade.lateUnknown };
+  return { kind: 'final', points: grade.points };
+}
+
 /** Whether exports show a grade as a number. */
-export const isFinal = (grade: CourseGrade): boolean => !isPending(grade) && !grade.notDue;
+export const isFinal = (grade: CourseGrade): boolean => findEnding(grade).kind === 'final';
+
+/** Returns undefined unless the grade is final. */
+export function findFinalPoints(grade: CourseGrade): number | undefined {
+  const ending = findEnding(grade);
+  return ending.kind === 'final' ? ending.points : undefined;
+}
 
 /** Identifies a student's answer. That to a moved assignment is the same in each of its notebooks. */
 export const formatAnswerKey = ({ student, notebook = '', id = '' }: RowTarget): string =>

@@ -5,11 +5,11 @@ import { toRecord, tryParseJson } from '../../jupyter/parse-ipynb.js';
 import { groupBy } from '../../util/algorithms/collections.js';
 import { splitCsv } from '../../util/text/split-csv.js';
 import {
-  awaitsMark,
+  findEnding,
+  findFinalPoints,
   formatAnswerKey,
   type GradebookRow,
   type GradeChange,
-  isFinal,
   type RecordedTotal,
   roundPoints,
   sumPossible,
@@ -104,7 +104,7 @@ export function compareGrades(
     const target = { student, notebook, id, assignment };
     const basis = options.findBasis(grade);
     const old = recorded.get(formatAnswerKey(grade));
-    const after = isFinal(grade) ? grade.points : 'open';
+    const after = findFinalPoints(grade) ?? 'open';
     if (old === undefined) {
       const hadTotal = sheets
         .get(formatSheetKey(grade))
@@ -197,9 +197,10 @@ const formatSheetKey = ({ student, notebook }: Pick<GradebookRow, 'student' | 'n
   JSON.stringify([student, notebook]);
 
 export function explainOpen(grade: GradebookRow): string {
-  if (grade.notDue) return 'It is not due yet.';
+  const ending = findEnding(grade);
+  if (ending.kind === 'not due') return 'It is not due yet.';
   if (grade.message === WRITTEN) return 'The written answer has no mark.';
-  return awaitsMark(grade) || grade.unmatched ? grade.message : (grade.lateUnknown ?? grade.message);
+  return ending.kind === 'late unknown' ? ending.reason : grade.message;
 }
 
 function explainChange(old: Basis | undefined, now: Basis, { verdict }: GradebookRow): string {
