@@ -17,7 +17,7 @@ import { LAYERS } from './layers.mjs';
  * The root entry ('index') loads nothing that comes after it.
  */
 const BUNDLES = Object.keys(LAYERS).flatMap((layer) => {
-  if (layer === 'notebook') return [layer, 'index', 'serializer', 'batch-worker'];
+  if (layer === 'notebook') return [layer, 'index', 'closures', 'batch-worker'];
   return layer === 'cli' ? [] : [layer];
 });
 
@@ -88,9 +88,9 @@ export async function bundleLayers(dist) {
  */
 function chooseBundle(file, module) {
   if (module === 'parallel.node.js') return 'parallel';
-  // `workers` in a cell needs these, and should not wait for all that `parallel` loads.
-  if (/^engines\/closures\/.*\.node\.js$/.test(module)) return 'serializer';
-  // Every thread of `sampleInParallel` loads this, and needs neither the serializer nor the grader.
+  // A first run loads these to inspect the handlers, and `workers` to serialize them. Neither should wait for all that `parallel` loads.
+  if (/^engines\/closures\/.*\.node\.js$/.test(module)) return 'closures';
+  // Every thread of `sampleInParallel` loads this, and needs neither the rest of `parallel` nor the grader.
   if (module === 'parallel/batch-worker.node.js') return 'batch-worker';
   // They import sucrase, which the first run of a protocol would otherwise load with the rest of `syntax`.
   if (/^syntax\/(split-cell|typescript-statements)\.js$/.test(module)) return undefined;
