@@ -1,8 +1,5 @@
 /** Follows the functions that a function refers to, through the variables that it captures. */
 import { types } from 'node:util';
-import { inRounds } from '../../model/in-rounds.js';
-import { machine } from '../../model/machine/machine.js';
-import { system } from '../../model/system.js';
 import {
   type FreeVariables,
   findFreeVariables,
@@ -16,12 +13,6 @@ import type { Scopes } from './captured-variables.node.js';
 
 /** Bounds a search through large captured tables. */
 export const MAX_FUNCTIONS = 500;
-
-/**
- * Nearly every builder calls these. They lead to over 200 functions of the library, which take most of a second to parse and use no
- * source. The handlers that they are given are searched once the system is built.
- */
-export const LIBRARY_BUILDERS: readonly object[] = [system, machine, inRounds];
 
 type GetScopes = (one: object) => Scopes;
 
@@ -136,7 +127,7 @@ export function readMember(value: unknown, name: string | null): unknown[] {
 }
 
 /** Bounds a search through large captured data. */
-const MAX_ENTRIES = 256;
+export const MAX_ENTRIES = 256;
 
 /** Lists the first values of a collection, or of another object's own data properties. */
 export function listEntries(table: object): unknown[] {

@@ -3,12 +3,16 @@
  *
  * An alias is often kept in an object, as in `new Backoff({ random: Math.random })`. The search does not know which object reaches
  * which function, so it reads every member that any of the functions names, from every object that is passed around.
+ *
+ * The library's exports lead to hundreds of functions, which are slow to inspect and keep no alias. They matter only for the members
+ * that they name, as when a handler passes them `{ lie: () => random() }`. So they are visited only if an object has such a member left.
  */
 import { EventEmitter } from 'node:events';
 import { types } from 'node:util';
-import { sandboxBuilders } from '../../model/in-rounds.js';
-import { findMachineOrigin } from '../../model/machine/machine.js';
+import { inRounds, sandboxBuilders } from '../../model/in-rounds.js';
+import { findMachineOrigin, machine } from '../../model/machine/machine.js';
 import { unwrapHandler } from '../../model/role.js';
+import { system } from '../../model/system.js';
 import {
   findUnwatchedSource,
   restoreSources,
@@ -19,12 +23,13 @@ import { isObject } from './builtins.node.js';
 import {
   analyseSource,
   type CapturedFunctions,
-  LIBRARY_BUILDERS,
   listEntries,
+  MAX_ENTRIES,
   MAX_FUNCTIONS,
   readMember,
 } from './captured-functions.node.js';
 import type { ReadHidden } from './captured-variables.node.js';
+import { isLibraryFunction } from './library-names.node.js';
 
 export interface Alias {
   /** The name of the variable or member. */
@@ -37,6 +42,12 @@ export interface Alias {
 
 const MAX_OBJECTS = 1_000;
 
+/** Nearly every builder calls these. They are never visited, because the handlers that they are given are searched once the system is built. */
+const LIBRARY_BUILDERS: readonly object[] = [system, machine, inRounds];
+
+/** The prototypes of the collections whose entries are all visited, whichever members are named. */
+const COLLECTIONS: readonly unknown[] = [Array.prototype, Map.prototype, Set.prototype];
+
 /** Stands for the name of the function at which a search starts. */
 const HANDLER = 'handler';
 
@@ -45,13 +56,20 @@ const BOUND_SLOTS = ['[[TargetFunction]]', '[[BoundThis]]', '[[BoundArgs]]'];
 /** What the helpers capture, unless a later cell could redefine it. Asking V8 is the slowest step. */
 const knownCaptures = new WeakMap<object, CapturedFunctions>();
 
+interface Named {
+  readonly value: object;
+  readonly name: string;
+}
+
 /** Searches the handlers of one role. They share most of their helpers, which are visited once. */
 export class AliasSearch {
   private readonly listCaptured: (owner: object) => CapturedFunctions;
   private readonly readHidden: ReadHidden;
   /** The watch itself keeps the originals, and a handler reaches it by running an engine. */
   private readonly seen = new Set<object>([wrapSources, restoreSources, watchSources, ...LIBRARY_BUILDERS]);
-  private readonly waiting: { readonly value: object; readonly name: string }[] = [];
+  private readonly waiting: Named[] = [];
+  /** The library's exported functions that have been met, but not visited. */
+  private readonly postponed: Named[] = [];
   private functions = 0;
   /** The objects found so far, each with the number of `members` that have been read from it. */
   private readonly objects = new Map<object, number>();
@@ -75,6 +93,8 @@ export class AliasSearch {
       this.waiting.length = 0;
       this.readNewMembers();
       this.readListeners();
+      if (this.waiting.length === 0 && this.postponed.length > 0 && this.dependsOnLibrary())
+        this.waiting.push(...this.postponed.splice(0));
     } while (this.waiting.length > 0);
     // With arguments, `Date` only converts a given time.
     return this.aliases.find(({ name, path }) => path !== 'Date' || this.bareCalls.has(name));
@@ -87,7 +107,29 @@ export class AliasSearch {
     // A proxy would run the user's code. The wrapper of a source is a proxy too, and is noticed when it is called.
     if (path !== undefined || this.seen.has(value) || types.isProxy(value)) return;
     this.seen.add(value);
-    this.waiting.push({ value, name });
+    (isLibraryFunction(value) ? this.postponed : this.waiting).push({ value, name });
+  }
+
+  /** Whether the library's code could lead to more: by naming a member, or by calling an alias of `Date` without arguments. */
+  private dependsOnLibrary(): boolean {
+    return this.aliases.length > 0 || [...this.objects.keys()].some((one) => this.hasUnreadMember(one));
+  }
+
+  /** Whether a further member's name could lead from an object to a value that the search has not met. */
+  private hasUnreadMember(object: object): boolean {
+    const prototype = Object.getPrototypeOf(object);
+    // Every function inherits from `Object.prototype`, so the search always meets it.
+    if (object === Object.prototype || COLLECTIONS.includes(prototype) || ArrayBuffer.isView(object))
+      return false;
+    // An instance inherits members, and listing those of a module throws if one is not initialized yet.
+    if (prototype !== Object.prototype) return true;
+    const names = Object.getOwnPropertyNames(object);
+    if (names.length > MAX_ENTRIES) return true;
+    return names.some((name) => {
+      const { value, get } = Object.getOwnPropertyDescriptor(object, name) as PropertyDescriptor;
+      const member: unknown = value ?? get;
+      return isObject(member) && !this.seen.has(member);
+    });
   }
 
   private visit(value: object, name: string): void {

@@ -3,13 +3,13 @@ import { getSourceKind, runUnwatched, type SourceKind } from '../../util/side-ef
 import {
   analyseSource,
   type CapturedFunctions,
-  LIBRARY_BUILDERS,
   listCapturedFunctions,
   MAX_FUNCTIONS,
   readMember,
 } from './captured-functions.node.js';
 import { withScopes } from './captured-variables.node.js';
 import { type Alias, AliasSearch } from './find-alias.node.js';
+import { isLibraryFunction } from './library-names.node.js';
 
 export { countAnalyses } from './captured-functions.node.js';
 
@@ -22,7 +22,7 @@ export interface FoundGenerator {
 }
 
 /** Helpers that lead to no assignment to an outer variable, and to no variable of a cell, which a later cell could redefine. */
-const harmless = new WeakSet<object>(LIBRARY_BUILDERS);
+const harmless = new WeakSet<object>();
 
 let reads = 0;
 
@@ -87,7 +87,8 @@ function searchHandler(
     const { functions, usesCellScope } = listCaptured(current);
     readsCells ||= usesCellScope;
     for (const [helper, { name, isMethod }] of functions) {
-      if (helpers.has(helper) || harmless.has(helper)) continue;
+      // An export of the library names only the library's own functions, and none of those is a generator.
+      if (helpers.has(helper) || harmless.has(helper) || isLibraryFunction(helper)) continue;
       const known = describeSeedrandom(helper, name);
       if (known !== undefined) return known;
       helpers.add(helper);

@@ -8,17 +8,35 @@ export type Names = ReadonlyMap<object, string>;
 
 const require = createRequire(import.meta.url);
 
+const loadExports = (file: string): object => require(fileURLToPath(locateLibraryFile(file)));
+
 /** The names for a program that may run on another machine or in a sandbox. */
 export const listPublicNames = (): Names => listExports(['quorumlab', 'curves']);
 
 /** The names for a program that runs in the worker pool, which can also import the engine's internals. */
 export const listWorkerNames = (): Names => listExports(['quorumlab', 'curves', 'engine']);
 
+/** What builders and handlers call. The root entry would also load the figures and the assignments into a program that uses neither. */
+const PROTOCOL_MODULES = [
+  ...['model', 'protocols', 'engines', 'experiments'].map((entry) => `${entry}/index.js`),
+  LIBRARY_MODULES.engine.file,
+];
+
+let libraryExports: ReadonlySet<unknown> | undefined;
+
+/**
+ * Whether a value is a function that those modules export. This goes by identity, so it holds neither for a user's function with the
+ * same name or text, nor for one that the library makes from a user's function, such as a wrapped handler or a user's experiment.
+ */
+export function isLibraryFunction(value: object): boolean {
+  libraryExports ??= new Set(PROTOCOL_MODULES.flatMap((file) => Object.values(loadExports(file))));
+  return typeof value === 'function' && libraryExports.has(value);
+}
+
 function listExports(modules: readonly (keyof typeof LIBRARY_MODULES)[]): Names {
   const names = new Map<object, string>();
   for (const module of modules) {
-    const exports: object = require(fileURLToPath(locateLibraryFile(LIBRARY_MODULES[module].file)));
-    for (const [name, value] of Object.entries(exports))
+    for (const [name, value] of Object.entries(loadExports(LIBRARY_MODULES[module].file)))
       if (isObject(value) && !names.has(value)) names.set(value, `${module}$.${name}`);
   }
   return names;
