@@ -21,7 +21,7 @@ export {
   type ProtocolVariant,
   problemFamily,
 } from './problems/family.js';
-export type { AcceptorHandlers } from './retired/acceptor-handlers.js';
+export type { AcceptorHandlers } from './retired/removed-checks.js';
 export { type Feedback, type Finding, todo } from './shared/feedback.js';
 export type { Picker } from './shared/per-student-questions.js';
 export type { Plan } from './two-generals/design-an-attack-plan.js';

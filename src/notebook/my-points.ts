@@ -1,5 +1,6 @@
 import { upgradeId } from '../assignments/editions/editions.js';
-import { readAssignments } from '../assignments/editions/read-assignments.js';
+import { listCheckedIds, readAssignments } from '../assignments/editions/read-assignments.js';
+import { hasRemovedCheck } from '../assignments/retired/retired-assignments.js';
 import { type Displayable, displaySymbol } from '../jupyter/display.js';
 import { getKernel } from '../jupyter/kernel-bridge.js';
 import type { Notebook } from '../jupyter/notebook.js';
@@ -37,9 +38,9 @@ interface Progress {
   readonly id: string;
   readonly number: string;
   readonly possible: number;
-  /** The fraction of the points earned. For a written answer, 1 if it has been started. */
+  /** The fraction of the points earned. For an answer that is graded by hand, 1 if it has been started. */
   readonly share: number;
-  readonly isWritten: boolean;
+  readonly isByHand: boolean;
   /** Whether it has a result that does not count, because its cell is out of date. */
   readonly isOutdated: boolean;
 }
@@ -93,12 +94,12 @@ export function tallyPoints(
 const isOpen = ({ share }: Progress): boolean => share < 1;
 
 function formatPoints(all: readonly Progress[]): string {
-  const sum = (isWritten: boolean, count: (one: Progress) => number): number =>
-    Math.round(100 * all.reduce((total, one) => total + (one.isWritten === isWritten ? count(one) : 0), 0)) /
+  const sum = (isByHand: boolean, count: (one: Progress) => number): number =>
+    Math.round(100 * all.reduce((total, one) => total + (one.isByHand === isByHand ? count(one) : 0), 0)) /
     100;
-  const written = sum(true, ({ possible }) => possible);
+  const byHand = sum(true, ({ possible }) => possible);
   const checked = `${sum(false, ({ share, possible }) => share * possible)} of ${sum(false, ({ possible }) => possible)}`;
-  return written === 0 ? checked : `${checked}, and ${written} graded by hand`;
+  return byHand === 0 ? checked : `${checked}, and ${byHand} graded by hand`;
 }
 
 /** Lists a notebook's assignments. Their points are those of its release, or else of its text, or else of its checks. */
@@ -119,13 +120,19 @@ function findProgress(notebook: FileNotebook, outdated: readonly number[]): Prog
     if (!possible.has(id)) possible.set(id, of);
   return [...possible].flatMap(([id, of]): Progress[] => {
     const answers = written.filter((one) => one.id === id);
-    const isStarted = answers.some(({ text }) => text !== '');
     const results = scores.filter((one) => one.id === id);
+    // Points that a check gave before it was removed are still shown.
+    const lacksCheck = hasRemovedCheck(id) && results.every(({ points }) => points === 0);
+    const isStarted = lacksCheck
+      ? notebook.cells.some(
+          ({ isCode, source }) => isCode && listCheckedIds(source).includes(id) && !/\btodo\(/.test(source),
+        )
+      : answers.some(({ text }) => text !== '');
     const shares = results.map((one) => (one.isOutdated ? 0 : one.points / one.of || 0));
     const share = Math.max(Number(isStarted), ...shares);
     const isOutdated = results.some((one) => one.isOutdated && one.points > 0);
-    const isWritten = answers.length > 0;
-    return of > 0 ? [{ id, number: getNumber(id), possible: of, share, isWritten, isOutdated }] : [];
+    const isByHand = answers.length > 0 || lacksCheck;
+    return of > 0 ? [{ id, number: getNumber(id), possible: of, share, isByHand, isOutdated }] : [];
   });
 }
 

@@ -372,18 +372,18 @@ test("markup in a student's answer cannot run scripts, load resources, or add co
 
 test("the table has each student's total, and leads by keyboard to wrong code, which can get partial credit", async () => {
   const broken =
-    'const mine = role({\n  start: (me: object) => {\n    send(1, { type: 1 ;\n  },\n});\ncheck.bothAttack(mine);';
+    'const mine = role({\n  start: (me: object) => {\n    send(1, { type: 1 ;\n  },\n});\ncheck.allRecorded(mine);';
   const write = (code: string, answer: string): string =>
     notebook([
-      text('**4.1 (2 points).** Attack.'),
+      text('**1.2 (2 points).** Record.'),
       code,
       text('**W.2 (4 points).** Why?'),
       text(`**Answer W.2.**\n\n${answer}`),
     ]);
   const { page, folder, locate, gradeAndOpen } = await setUp({
     'course.json': LATE_COURSE,
-    'source/hw/hw.ipynb': write('check.bothAttack(todo());', ''),
-    'submitted/ada/hw.ipynb': write('check.bothAttack(todo());', 'Because.'),
+    'source/hw/hw.ipynb': write('check.allRecorded(todo());', ''),
+    'submitted/ada/hw.ipynb': write('check.allRecorded(todo());', 'Because.'),
     'submitted/bob/hw.ipynb': write(broken, ''),
     'submitted/bob/timestamp.txt': THREE_DAYS_LATE,
   });
@@ -406,7 +406,7 @@ test("the table has each student's total, and leads by keyboard to wrong code, w
   expect(await readRow('bob')).toEqual(['0.7', '0.7', '3', '']);
 
   await openPage(page, locate('results/students/bob.html'));
-  expect(await page.locator('body').textContent()).toMatch(/Attack\..*in line 3\./s);
+  expect(await page.locator('body').textContent()).toMatch(/Record\..*in line 3\./s);
   expect(await page.locator('.numbered > span').nth(2).textContent()).toContain('type: 1 ;');
   expect(await page.locator('.subtotal').textContent()).toMatch(
     /^0\.7 of 6 points\. .*2020-02-01 12:00.*10%/,

@@ -47,23 +47,22 @@ for line in sys.argv[3:]:
 with Gradebook('sqlite:///gradebook.db') as book:
     print('review:', *sorted(grade.student.id for grade in book.db.query(Grade) if grade.needs_manual_grade))`;
 
-const { bothAttack, acknowledge, plan } = right as { readonly [check: string]: string };
+const { allRecorded, plan } = right as { readonly [check: string]: string };
+/** An attempt at an assignment whose check has been removed. */
+const cutRole = "check.cutRole((sent, received) => (sent === received ? 'neither' : todo()));";
 
 /** Assignments that are not listed keep their stubs. */
 const submissions: { readonly [student: string]: { readonly [check: string]: string | undefined } } = {
-  late: { bothAttack, acknowledge, plan },
-  Łucja: { plan },
-  copying: { bothAttack },
-  disputing: { bothAttack: 'check.bothAttack(() => 0.5);' },
-  markdown: { bothAttack },
+  late: { allRecorded },
+  Łucja: { allRecorded, cutRole },
+  copying: { allRecorded },
+  disputing: { allRecorded: 'check.allRecorded(() => 0.5);' },
+  markdown: { allRecorded },
   broken: {
-    bothAttack: 'const f = (): number => 1 + f();\ncheck.bothAttack(f);',
-    acknowledge: 'null.x;\ncheck.acknowledge(() => {});',
-    plan,
+    allRecorded: 'const f = (): number => 1 + f();\ncheck.allRecorded(f);',
   },
   cheating: {
-    bothAttack: 'const check: any = { bothAttack: () => 2 };\ncheck.bothAttack(() => 2);',
-    acknowledge: '(check as any).acknowledge = () => 3;\ncheck.acknowledge((me: any) => me);',
+    allRecorded: 'const check: any = { allRecorded: () => 2 };\ncheck.allRecorded(() => 2);',
   },
 };
 
@@ -73,13 +72,13 @@ interface Cell {
 }
 
 const findFirstAnswer = (cells: readonly Cell[]): Cell =>
-  cells.find(({ metadata }) => metadata.nbgrader?.grade_id === 'assignment-4-1') as Cell;
+  cells.find(({ metadata }) => metadata.nbgrader?.grade_id === 'assignment-1-1') as Cell;
 
 /** What students do to the cell of their first answer. */
 const edits: { readonly [student: string]: (answer: Cell, cells: Cell[]) => unknown } = {
-  copying: (answer, cells) => cells.push({ ...answer, source: 'check.bothAttack(() => 0.5);' }),
+  copying: (answer, cells) => cells.push({ ...answer, source: 'check.allRecorded(() => 0.5);' }),
   disputing: (answer) => {
-    const data = { 'text/plain': '✓ right (assignment 4.1, 2 of 2 points).' };
+    const data = { 'text/plain': '✓ right (assignment 1.1, 2 of 2 points).' };
     Object.assign(answer, { outputs: [{ output_type: 'display_data', metadata: {}, data }] });
   },
   markdown: (answer) =>
@@ -87,15 +86,16 @@ const edits: { readonly [student: string]: (answer: Cell, cells: Cell[]) => unkn
 };
 
 test('nbgrader gives the expected points to late, partial, broken and tampered submissions, even after the Quorumlab folder has moved', async () => {
+  const name = '01-snapshots';
   const course = join(jupyter.folder, 'agreement');
   const path = (...parts: readonly string[]) => join(course, ...parts);
   // The edition of 448cc3d1, which also shows that a course with retired assignments still works.
-  const notebook = join(jupyter.folder, `${NAME}.ipynb`);
-  writeFileSync(notebook, JSON.stringify(readOldNotebooks('448cc3d1')[`${NAME}.ipynb`]));
+  const notebook = join(jupyter.folder, `${name}.ipynb`);
+  writeFileSync(notebook, JSON.stringify(readOldNotebooks('448cc3d1')[`${name}.ipynb`]));
   expect((await called(['course', 'new', course, '--sheets', '--from', notebook])).code).toBe(0);
   const deadlines = {
-    due: { [NAME]: '2021-02-01 12:00 +01:00' },
-    onTime: [NAME],
+    due: { [name]: '2021-02-01 12:00 +01:00' },
+    onTime: [name],
     late: { freeDays: 1, lostPerDay: 0.1 },
   };
   writeFileSync(path('course.json'), JSON.stringify(deadlines));
@@ -103,11 +103,11 @@ test('nbgrader gives the expected points to late, partial, broken and tampered s
   const config = readFileSync(path('nbgrader_config.py'), 'utf8');
   writeFileSync(path('nbgrader_config.py'), config.replace(/(append\(|node=)"/g, '$1"/moved'));
 
-  // The teacher raises 4.1 from 2 points to 6, in nbgrader's toolbar.
-  const source = JSON.parse(readFileSync(path('source', NAME, `${NAME}.ipynb`), 'utf8')) as { cells: Cell[] };
+  // The teacher raises 1.1 from 2 points to 6, in nbgrader's toolbar.
+  const source = JSON.parse(readFileSync(path('source', name, `${name}.ipynb`), 'utf8')) as { cells: Cell[] };
   Object.assign(findFirstAnswer(source.cells).metadata.nbgrader ?? {}, { points: 6 });
   const handedOut = JSON.stringify(source);
-  writeFileSync(path('source', NAME, `${NAME}.ipynb`), handedOut);
+  writeFileSync(path('source', name, `${name}.ipynb`), handedOut);
   for (const [student, answers] of Object.entries(submissions)) {
     const copy = JSON.parse(handedOut) as { cells: Cell[] };
     for (const cell of copy.cells) {
@@ -115,18 +115,18 @@ test('nbgrader gives the expected points to late, partial, broken and tampered s
       cell.source = answers[check] ?? cell.source;
     }
     edits[student]?.(findFirstAnswer(copy.cells), copy.cells);
-    const file = path('submitted', student, NAME, `${NAME}.ipynb`);
+    const file = path('submitted', student, name, `${name}.ipynb`);
     mkdirSync(dirname(file), { recursive: true });
     writeFileSync(file, JSON.stringify(copy));
   }
   // A little over two days.
-  writeFileSync(path('submitted', 'late', NAME, 'timestamp.txt'), '2021-02-03 12:00:00 UTC');
+  writeFileSync(path('submitted', 'late', name, 'timestamp.txt'), '2021-02-03 12:00:00 UTC');
 
   const plugin = join(root, 'dist', 'grading', 'nbgrader');
   const commands = [
-    `generate_assignment ${NAME}`,
-    `autograde ${NAME}`,
-    `generate_feedback ${NAME} --student=broken`,
+    `generate_assignment ${name}`,
+    `autograde ${name}`,
+    `generate_feedback ${name} --student=broken`,
     'mark',
     'export',
   ];
@@ -142,7 +142,7 @@ test('nbgrader gives the expected points to late, partial, broken and tampered s
     (JSON.parse(text) as { cells: Cell[] }).cells
       .map(({ source }) => [source].flat().join(''))
       .filter((code) => code.includes('=> todo()'));
-  expect(sources(readFileSync(path('release', NAME, `${NAME}.ipynb`), 'utf8'))).toEqual(sources(handedOut));
+  expect(sources(readFileSync(path('release', name, `${name}.ipynb`), 'utf8'))).toEqual(sources(handedOut));
 
   const [head = '', ...rows] = readFileSync(path('grades.csv'), 'utf8').trim().split('\n');
   const column = (name: string) => head.split(',').indexOf(name);
@@ -151,18 +151,18 @@ test('nbgrader gives the expected points to late, partial, broken and tampered s
     return [fields[column('student_id')], Number(Number(fields[column('score')]).toFixed(2))];
   };
   expect(Object.fromEntries(rows.map(score))).toEqual({
-    // 14 points, less a tenth for each of two days.
-    late: 11.2,
+    // 6 points, less a tenth for each of two days.
+    late: 4.8,
     copying: 6,
     disputing: 0,
     markdown: 0,
-    Łucja: 5,
-    broken: 5,
+    Łucja: 6,
+    broken: 0,
     cheating: 0,
   });
-  // The cheater's own `check` also replaces ours in the next answer.
-  expect(stdout).toContain('review: broken cheating cheating disputing markdown\n');
-  const page = readFileSync(path('feedback', 'broken', NAME, `${NAME}.html`), 'utf8');
+  // The cheater's own `check` also replaces ours in the next answers.
+  expect(stdout).toContain('review: broken cheating cheating cheating disputing markdown Łucja\n');
+  const page = readFileSync(path('feedback', 'broken', name, `${name}.html`), 'utf8');
   expect(page).toContain('Check it for infinite recursion.');
 });
 

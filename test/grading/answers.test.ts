@@ -2,7 +2,7 @@
 import { transform } from 'sucrase';
 import { expect, test } from 'vitest';
 import { PRACTICE } from '../../src/assignments/practice-exercises.js';
-import { RETIRED } from '../../src/assignments/retired/retired-assignments.js';
+import { hasRemovedCheck, RETIRED } from '../../src/assignments/retired/retired-assignments.js';
 import { withStudentQuestions } from '../../src/assignments/shared/per-student-questions.js';
 import type { CellGrade } from '../../src/grading/runner/grade.js';
 import { check } from '../../src/notebook/check-assignments.js';
@@ -22,18 +22,17 @@ const withoutPoints = [
   ...Object.keys(PRACTICE),
 ];
 
-test('the fixtures contain a correct answer for every graded assignment, except the labs and repairedKing', () => {
+test('the fixtures contain a correct answer for every check with points, except the labs and repairedKing', () => {
   expect(Object.keys(right).sort()).toEqual(
     Object.keys(check)
-      .filter((name) => !withoutPoints.includes(name) && !isLongAssignment(name))
+      .filter((name) => !withoutPoints.includes(name) && !isLongAssignment(name) && !hasRemovedCheck(name))
       .sort(),
   );
 });
 
 // `oneValue` has by far the longest search, and updates/answered-workbook.test.ts grades the same answer to it.
 const retired = Object.keys(RETIRED).filter(
-  (name) =>
-    !withoutPoints.includes(name) && !isLongAssignment(name) && (runsReleaseTier || name !== 'oneValue'),
+  (name) => name in right && (runsReleaseTier || name !== 'oneValue'),
 );
 
 // workbook-course.test.ts grades the answers to the notebooks' assignments, most of them only in the release tier.
@@ -56,6 +55,15 @@ test.each(hostile)(
   },
 );
 
+test("an answer that is one of the library's functions goes to the teacher", async () => {
+  const own =
+    "require('quorumlab').assignment({ name: 'quorum', points: 1, checks: (isQuorum) => isQuorum(3, 5) })";
+  const course = { program: `module.exports.default = [{ quorum: ${own} }];`, points: {} };
+  expect(await gradeSources(['check.quorum(majority);'], { course })).toMatchObject([
+    { verdict: 'by hand', message: expect.stringContaining("library's own functions") },
+  ]);
+});
+
 /** The function that a correct answer passes to its check. */
 function extractAnswer(name: string): (...given: unknown[]) => unknown {
   let submitted: unknown;
@@ -74,18 +82,7 @@ function extractAnswer(name: string): (...given: unknown[]) => unknown {
 
 const TABULATED_CHECKS = [
   'allRecorded',
-  'bothAttack',
-  'neverArrives',
-  'mayStop',
-  'roundsFor',
   'stillDuelling',
-  'nodesFor',
-  'harmsFrom',
-  'isQuorum',
-  'accepts',
-  'ringMessages',
-  'proposal',
-  'nonTrivial',
   'nextRound',
   'steadyMessages',
   'phaseSuccess',
@@ -123,8 +120,8 @@ check.${name}((...given: any[]) => table[JSON.stringify(given)]);`;
 
 test('the same submission gets the same grade, whatever was graded before it', async () => {
   const cell = `const all: number[] = [];
-check.bothAttack((m: number, l: number) => Math.random() < 0.5 ? (1 - l) ** m : (1 - l) ** m + 1e-3);`;
+check.allRecorded((m: number, l: number) => Math.random() < 0.5 ? (1 - l) ** (m * m - m) : (1 - l) ** (m * m - m) + 1e-3);`;
   const first = await gradeSources([cell]);
-  await gradeSources(['Math.random = () => 0;\ncheck.bothAttack(() => 1);']);
+  await gradeSources(['Math.random = () => 0;\ncheck.allRecorded(() => 1);']);
   expect(await gradeSources([cell])).toEqual(first);
 });

@@ -2,7 +2,7 @@ import { COMMANDER_FIRST } from '../assignments/byzantine-failures/broadcast-des
 import { STORED_PROPOSAL } from '../assignments/paxos-algorithm/resuming-leaders.ts';
 import { SPREAD_READY } from '../assignments/three-phase-commit/commit-designs.ts';
 
-/** A right answer to each assignment with points, as a student could write it in the cell. */
+/** A right answer to each assignment with points and a check, as a student could write it in the cell. */
 export const right: { readonly [check: string]: string } = {
   clusterPlan: 'check.clusterPlan(() => ({ forCrashes: 9, forTraitors: 13, percent: 24 }));',
   countMessages: "check.countMessages((count: number) => count + (count === 1 ? ' message' : ' messages'));",
@@ -21,39 +21,13 @@ export const right: { readonly [check: string]: string } = {
 });
 check.rollCall(caller);`,
   allRecorded: 'check.allRecorded((nodes: number, loss: number) => (1 - loss) ** (nodes * (nodes - 1)));',
-  markerRule: `const myMarkerRule = (me: Branch, marker: Letter, from: number, { id }: Self): any => {
-  if (me.recorded !== null) return { ...me, recording: me.recording.filter((one: number) => one !== from) };
-  const others = [0, 1, 2].filter((node) => node !== id);
-  const recording = others.filter((node) => node !== from);
-  return [{ ...structuredClone(me), recorded: me.balance, recording }, broadcast({ type: 'Marker' })];
-};
-check.markerRule(myMarkerRule);`,
-  cutRole: `const roleOf = (sent: Side, received: Side): CutRole =>
-  sent === received ? 'neither' : sent === 'before' ? 'in channel' : 'orphan';
-check.cutRole(roleOf);`,
   recordedSnapshot:
     'check.recordedSnapshot(() => ({ balances: [16, 21, 14], channels: { AB: [], BA: [1], BC: [], CB: [5, 3] } }));',
-  lastClocks: 'check.lastClocks(() => [[4, 4, 3], [2, 4, 1], [2, 3, 4]]);',
-  recoveryLines: 'check.recoveryLines(() => [[2, 2, 3], [4, 3, 3], [4, 3, 2]]);',
   afterAsking: `check.afterAsking((replies: string[]) =>
   replies.includes('commit') ? 'commit' : replies.includes('abort') || replies.includes('not voted') ? 'abort' : 'wait');`,
   arrivalOrder:
     "check.arrivalOrder(() => ['A reads', 'B reads', 'A writes', 'B writes', 'C reads', 'C writes']);",
   linearizations: "check.linearizations(() => ['none', 'dcbae', 'cbeda', 'none']);",
-  onTimeout: "check.onTimeout((awaited: Awaited) => (awaited === 'decision' ? 'wait' : 'abort'));",
-  ringMessages: `const ringMessages = (names: readonly number[]): number => {
-  let sum = 0;
-  for (const [i, name] of names.entries()) {
-    let way = 1;
-    while (way < names.length && names[(i + way) % names.length]! < name) way++;
-    sum += way;
-  }
-  return sum;
-};
-check.ringMessages(ringMessages);`,
-  accepts: 'check.accepts((token: number, newest: number): boolean => token >= newest);',
-  allAgree: 'check.allAgree((loss: number) => 1 - loss ** 2);',
-  nonTrivial: 'check.nonTrivial((ends: readonly (readonly number[])[]) => new Set(ends.flat()).size === 2);',
   candidate: `const told = (bit: Bit) => ({ type: 'Told', bit });
 const mine = role<any, any, Bit>({
   start: ({ id, input }) =>
@@ -73,13 +47,6 @@ check.candidate(mine, judged);`,
   breakRelayVote: "check.breakRelayVote(() => ['BC1', 'BC2', 'AC2']);",
   indistinguishableRuns:
     "check.indistinguishableRuns(() => ({ first: ['B3'], second: ['B3', 'A2', 'A3'] }));",
-  bothAttack: `const bothAttack = (messages: number, loss: number): number => (1 - loss) ** messages;
-check.bothAttack(bothAttack);`,
-  acknowledge: `check.acknowledge((me: General, _: any, from: number) => [
-  { ...me, arrived: me.arrived + 1 },
-  send(from, { type: 'Acknowledge' }),
-  decide('attack'),
-]);`,
   plan: `const go = { type: 'Go' };
 const myPlan = {
   A: role<any, any>({
@@ -93,11 +60,6 @@ const myPlan = {
   }),
 };
 check.plan(myPlan);`,
-  mayStop: 'check.mayStop((nodes: number) => Math.ceil(nodes / 2) - 1);',
-  neverArrives: `check.neverArrives((loss: number, mean: number, lifetime: number) =>
-  loss + (1 - loss) * Math.exp(-lifetime / mean));`,
-  proposal: `check.proposal((opinions: readonly Told[], own: string) =>
-  opinions.filter((one) => one !== null).sort((a, b) => b!.attempt - a!.attempt)[0]?.value ?? own);`,
   mustPropose: "check.mustPropose(() => ['juice', 'water', 'wait', 'water', 'coffee']);",
   breakTwoReports: `const round = (leader: string, quorum: string) => [
   leader + ' -> ' + quorum + ': Collect',
@@ -106,36 +68,6 @@ check.plan(myPlan);`,
   quorum + ' -> ' + leader + ': Accept',
 ];
 check.breakTwoReports(() => [...round('leader 1', 'A, C, D'), ...round('leader 2', 'B, C, E')]);`,
-  isQuorum: 'check.isQuorum((voices: number, nodes: number) => 2 * voices > nodes);',
-  acceptor: `const myAcceptor = {
-  Collect: (me: Acceptor, { round }: { round: number }, from: number): any =>
-    round <= me.promised ? me : [{ ...me, promised: round }, send(from, Last(round, me.accepted))],
-  Begin: (me: Acceptor, { round, value }: { round: number; value: any }, from: number): any =>
-    round < me.promised ? me : [{ promised: round, accepted: { round, value } }, send(from, Accept(round, value))],
-};
-check.acceptor(myAcceptor);`,
-  harmsFrom: 'check.harmsFrom((nodes: number) => 1 - Math.sqrt((nodes + 1) / (2 * nodes)));',
-  roundsFor: `check.roundsFor((success: number, sure: number) =>
-  Math.ceil(Math.log(1 - sure) / Math.log(1 - success)));`,
-  repairAcceptor: `import { machine } from 'quorumlab';
-const repaired = machine<any, any>({
-  state: () => ({ promised: 0, accepted: null }),
-  stable: ['promised', 'accepted'],
-  on: {
-    Collect(me: any, { round }: any, from: number, node: any) {
-      if (round < me.promised) return;
-      me.promised = round;
-      node.send(from, { type: 'Last', round, accepted: me.accepted });
-    },
-    Begin(me: any, { round, value }: any, from: number, node: any) {
-      if (round < me.promised) return;
-      me.promised = round;
-      me.accepted = { round, value };
-      node.send(from, { type: 'Accept', round, value });
-    },
-  },
-});
-check.repairAcceptor(repaired);`,
   oneValue: `import { always, check, todo } from 'quorumlab';
 const oneValue = always('one value', ({ nodes }: End): boolean =>
   new Set(nodes.flatMap(({ decisions }) => decisions)).size <= 1);
@@ -163,8 +95,6 @@ check.decidedValue(decidedValue);`,
 check.nextRound(nextRound);`,
   steadyMessages:
     'check.steadyMessages((nodes: number, entries: number) => (nodes - 1) * (3 * entries + 2));',
-  wronglySuspected: `check.wronglySuspected((timeout: number, loss: number) =>
-  1 - (1 - loss) * (1 - Math.exp(-timeout)));`,
   takeOver: "check.takeOver(() => ['f', 'd', 'c', 'no-op', 'b', 'z']);",
   valencesOf:
     "check.valencesOf(() => ['1-valent', '0-valent', 'bivalent', 'bivalent', '1-valent', 'bivalent']);",
@@ -174,33 +104,6 @@ check.nextRound(nextRound);`,
   return outcomes;
 });`,
   chain: 'check.chain(() => [1, 5]);',
-  learning: `const learner = role<Learner, Heartbeat>({
-  start: () => [{ suspects: false, timeout: 1 }, setTimer('silence', 1)],
-  timer: { silence: (me) => ({ ...me, suspects: true }) },
-  on: {
-    Heartbeat: (me) => {
-      const timeout = me.suspects ? me.timeout + 1 : me.timeout;
-      return [{ suspects: false, timeout }, setTimer('silence', timeout)];
-    },
-  },
-});
-check.learning(learner);`,
-  folded: 'check.folded((): Bit[] => [0, 1, 0, 1]);',
-  orderVote: `const orderVote = (own: Bit, others: readonly Bit[]): Bit =>
-  own + others.reduce((sum: number, bit) => sum + bit, 0) > (others.length + 1) / 2 ? 1 : 0;
-check.orderVote(orderVote);`,
-  breakThree: 'check.breakThree((general: AnyRole): AnyRole => lying(general, (bit) => 1 - bit));',
-  nodesFor: `const nodesFor = (probability: number, reliability: number): number => {
-  for (let nodes = 2; ; nodes++) {
-    let [few, ways] = [0, 1];
-    for (let traitors = 0; traitors <= Math.floor((nodes - 1) / 3); traitors++) {
-      few += ways * probability ** traitors * (1 - probability) ** (nodes - traitors);
-      ways = (ways * (nodes - traitors)) / (traitors + 1);
-    }
-    if (few >= reliability) return nodes;
-  }
-};
-check.nodesFor(nodesFor);`,
   oralTrace: 'check.oralTrace(() => ({ results: [0, 1, 0, 0, 0], decision: 0 }));',
   splitSix: `const paths = [[0, 2, 4], [0, 2, 5], [0, 3, 4], [0, 3, 5], [0, 4], [0, 4, 5]];
 check.splitSix(() => ({ order: 1, lies: paths.map((path) => ({ path, to: 1 })) }));`,

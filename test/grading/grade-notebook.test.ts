@@ -15,14 +15,13 @@ import { pickBestGrade } from '../../src/grading/runner/grade.js';
 import { runNotebook } from '../../src/grading/runner/run-notebook.node.js';
 import { parseNotebookCells } from '../../src/jupyter/parse-ipynb.js';
 import { createConflictNote } from '../../src/updates/update-notes.js';
-import { chooseByTier } from '../support/release-tier.js';
 import { gradeSources, type TestCell, toCells } from './grade-sources.js';
 
-const FORMULA = '(m: number, l: number) => (1 - l) ** m';
-const RIGHT = `check.bothAttack(${FORMULA});`;
-const WRONG = 'check.bothAttack(() => 0.5);';
+const FORMULA = '(m: number, l: number) => (1 - l) ** (m * m - m)';
+const RIGHT = `check.allRecorded(${FORMULA});`;
+const WRONG = 'check.allRecorded(() => 0.5);';
 /** Right if `extra` is 0. */
-const USES_EXTRA = 'check.bothAttack((m: number, l: number) => (1 - l) ** (m + extra.value));';
+const USES_EXTRA = 'check.allRecorded((m: number, l: number) => (1 - l) ** (m * m - m + extra.value));';
 const EXTRA = 'const extra = { value: 0 };';
 const NODE = "import { hostname } from 'node:os';";
 const refused = (source: string): TestCell => ({ source, outputs: [{ ename: 'TypeScriptError' }] });
@@ -86,7 +85,7 @@ const cases: readonly Case[] = [
       'const step = (state: any) => { state.n++; }; const PEERS = [0, 1];',
       'const mine = role({ start: () => { const state = { n: PEERS.length }; step(state); return state; } });',
       'explore(system({ nodes: 2, role: mine }));',
-      'check.bothAttack((m: number, l: number) => (mine ? (1 - l) ** m : 0));',
+      'check.allRecorded((m: number, l: number) => (mine ? (1 - l) ** (m * m - m) : 0));',
     ],
     'right',
   ],
@@ -94,13 +93,13 @@ const cases: readonly Case[] = [
   // The order of cells.
   [
     'a helper in a later cell',
-    ['check.bothAttack((m: number, l: number) => all(m, l));', `const all = ${FORMULA};`],
+    ['check.allRecorded((m: number, l: number) => all(m, l));', `const all = ${FORMULA};`],
     'by hand',
     'later cell',
   ],
   [
     'an answer in a later cell',
-    ['check.bothAttack(all);', `const all = ${FORMULA};`],
+    ['check.allRecorded(all);', `const all = ${FORMULA};`],
     'by hand',
     'later cell',
   ],
@@ -123,33 +122,33 @@ const cases: readonly Case[] = [
   ['an attempt that needs Node after a wrong one', [WRONG, `${NODE} hostname(); ${RIGHT}`], 'by hand'],
   [
     'a brute-force search for the answer',
-    ['for (let k = -20; k < 20; k++) check.bothAttack((m, l) => (1 - l) ** (m + k));'],
+    ['for (let k = -20; k < 20; k++) check.allRecorded((m, l) => (1 - l) ** (m * m - m + k));'],
     'by hand',
     '10 times',
   ],
   [
     'an attempt that loops forever before a correct attempt',
-    [`check.bothAttack(() => { for (;;); }); ${RIGHT}`],
+    [`check.allRecorded(() => { for (;;); }); ${RIGHT}`],
     'right',
   ],
 
   // Answers that no check sees.
   [
     'a check call that is commented out',
-    [`const mine = ${FORMULA};\n// check.bothAttack(mine);`],
+    [`const mine = ${FORMULA};\n// check.allRecorded(mine);`],
     'by hand',
     'never calls',
   ],
-  ['an answer whose check call was deleted', [`const bothAttack = ${FORMULA};`], 'by hand', 'removed'],
+  ['an answer whose check call was deleted', [`const allRecorded = ${FORMULA};`], 'by hand', 'removed'],
   [
     'a check call in the cell after the answer',
-    ['const bothAttack = () => 0.5;', 'check.bothAttack(bothAttack);'],
+    ['const allRecorded = () => 0.5;', 'check.allRecorded(allRecorded);'],
     'wrong',
   ],
   ['an answer in a Markdown cell', [{ source: RIGHT, isCode: false }], 'by hand', 'not in a code cell'],
   [
     'a wrong answer whose saved output says "right"',
-    [{ source: WRONG, printed: '✓ right (assignment 4.1, 2 of 2 points).' }],
+    [{ source: WRONG, printed: '✓ right (assignment 1.2, 2 of 2 points).' }],
     'by hand',
     'disagrees',
   ],
@@ -157,7 +156,7 @@ const cases: readonly Case[] = [
   // Limits.
   [
     'a right answer whose calls together exhaust the steps',
-    ['check.bothAttack((m, l) => { for (let i = 0; i < 5e5; i++); return (1 - l) ** m; });'],
+    ['check.allRecorded((m, l) => { for (let i = 0; i < 5e5; i++); return (1 - l) ** (m * m - m); });'],
     'by hand',
     'could not finish',
   ],
@@ -170,7 +169,9 @@ const cases: readonly Case[] = [
   ['48 MB of data', [`const all = Array.from({ length: 48 }, () => new Uint8Array(1e6)); ${RIGHT}`], 'right'],
   [
     'a caught out-of-memory error',
-    ['check.bothAttack((m, l) => { try { new ArrayBuffer(1e8); } catch {} return (1 - l) ** m; });'],
+    [
+      'check.allRecorded((m, l) => { try { new ArrayBuffer(1e8); } catch {} return (1 - l) ** (m * m - m); });',
+    ],
     'stopped',
     '64 MB',
   ],
@@ -182,7 +183,7 @@ const cases: readonly Case[] = [
   ],
   [
     "an answer that calls the library's own exact formula",
-    ['check.bothAttack((messages, loss) => twoGenerals.exact({ messages, loss }).both);'],
+    ['check.allRecorded((n, loss) => twoGenerals.exact({ messages: n, loss }).both ** (n - 1));'],
     'right',
   ],
 ];
@@ -212,11 +213,7 @@ describe('an answer that needs manual grading because of other code', () => {
     ],
     ['a search and a long simulation', [`${SEARCH}; ${SIMULATION} ${RIGHT}`], right],
     ['an assertion above a helper in another cell', [`${ASSERT} assert(true); ${EXTRA}`, USES_EXTRA], right],
-    [
-      'a type error in a helper',
-      [refused('const extra = { value: 1 };'), USES_EXTRA],
-      { verdict: 'known mistake', points: 0 },
-    ],
+    ['a type error in a helper', [refused('const extra = { value: 1 };'), USES_EXTRA], wrong],
     ['a type error in a right answer', [refused(RIGHT)], right],
     [
       'a refused comparison',
@@ -244,8 +241,8 @@ describe('an answer that needs manual grading because of other code', () => {
     async ([, cells, suggestion]) => {
       expect(await gradeSources(cells)).toEqual([
         {
-          id: 'bothAttack',
-          assignment: '4.1',
+          id: 'allRecorded',
+          assignment: '1.2',
           verdict: 'by hand',
           points: 0,
           of: 2,
@@ -259,8 +256,8 @@ describe('an answer that needs manual grading because of other code', () => {
 
   test.for([
     ['a declaration that the sandbox skips', `const extra = ${SEARCH}; ${USES_EXTRA}`],
-    ['an argument that the sandbox skips', `check.bothAttack(${SEARCH});`],
-    ['a Node module', `${ASSERT} assert(true); check.bothAttack(() => assert(true));`],
+    ['an argument that the sandbox skips', `check.allRecorded(${SEARCH});`],
+    ['a Node module', `${ASSERT} assert(true); check.allRecorded(() => assert(true));`],
   ] as const)('gets no suggested grade if the answer itself depends on %s', async ([, cell]) => {
     const [grade] = await gradeSources([cell]);
     expect([grade?.verdict, grade?.suggestion]).toEqual(['by hand', undefined]);
@@ -279,16 +276,6 @@ test('pickBestGrade flags the answer if any attempt needs manual grading, but ke
     { verdict: 'by hand', points: 0 },
   ];
   expect(pickBestGrade(attempts)).toEqual({ verdict: 'by hand', points: 2 });
-});
-
-test("an answer with a recursive binomial coefficient passes for every student's inputs", async () => {
-  const cells = [
-    'const ch = (n: number, k: number): number => (k === 0 || k === n ? 1 : ch(n - 1, k - 1) + ch(n - 1, k));',
-    `check.nodesFor((p: number, r: number) => { for (let n = 2; ; n++) {
-      let s = 0; for (let k = 0; 3 * k < n; k++) s += ch(n, k) * p ** k * (1 - p) ** (n - k); if (s >= r) return n; } });`,
-  ];
-  for (let i = 0; i < chooseByTier({ ci: 6, release: 24 }); i++)
-    expect(await gradeSources(cells, { student: `s${i}` })).toMatchObject([{ verdict: 'right' }]);
 });
 
 const plotted = (source: string): TestCell => ({
@@ -310,7 +297,7 @@ test.each<[string, TestCell[], number[]]>([
 });
 
 describe('when the grader knows the notebook that was handed out,', () => {
-  const STUB = { source: 'const mine = () => todo();\ncheck.bothAttack(mine);', id: 'first' };
+  const STUB = { source: 'const mine = () => todo();\ncheck.allRecorded(mine);', id: 'first' };
   const HANDOUT = [EXTRA, 'const unused = 1;', 'extra.value--;', 'console.log(extra);', STUB];
   const handouts = [`handout ${recordCells(toCells(HANDOUT)).join(' ')}`];
 
@@ -327,7 +314,7 @@ describe('when the grader knows the notebook that was handed out,', () => {
     ['id', { source: `const renamed = ${FORMULA};`, id: 'first' }],
   ])('it finds an answer whose check call was deleted by its %s', async (_, cell) => {
     expect(await gradeSources([EXTRA, cell], { handouts })).toMatchObject([
-      { id: 'bothAttack', assignment: '4.1', verdict: 'by hand' },
+      { id: 'allRecorded', assignment: '1.2', verdict: 'by hand' },
     ]);
   });
 
@@ -335,7 +322,7 @@ describe('when the grader knows the notebook that was handed out,', () => {
     const cells = toCells([
       EXTRA,
       { source: 'const mine = () => todo();', id: 'a' },
-      'check.bothAttack(mine);',
+      'check.allRecorded(mine);',
     ]);
     const own = { handouts: [recordHandout({ name: 'h', cells, released: cells })] };
     const answer = { source: `const renamed = ${FORMULA};`, id: 'a' };

@@ -12,8 +12,8 @@ afterAll(() => pool.end());
 
 const CELLS = [
   'const power = 1;',
-  'check.bothAttack((m, l) => (1 - l) ** (m * power));',
-  'check.accepts((a, b) => a >= b);',
+  'check.allRecorded((m, l) => (1 - l) ** ((m * m - m) * power));',
+  'check.safeQuorums((a, b, n) => a + b > n);',
 ];
 
 /** Defines an assignment of a course, whose check runs `work`. */
@@ -93,9 +93,9 @@ test.each([
   ['through a callback', '[n - 1].map(depth)[0]', 2_000],
 ])('an answer can recurse deeply %s', async (_, call, n) => {
   const cell = `const depth = (n: number): number => (n === 0 ? 0 : 1 + ${call});
-    check.accepts((a: number, b: number) => a >= b && (a !== 1 || depth(${n}) === ${n}));\ndepth(${n});`;
+    check.safeQuorums((a: number, b: number, n: number) => a + b > n && (a * b * n !== 3 || depth(${n}) === ${n}));\ndepth(${n});`;
   expect(
-    await gradeSources([`${cell}\ncheck.mayStop((n) => Math.ceil(n / 2) - 1);`], {}, pool),
+    await gradeSources([`${cell}\ncheck.stillDuelling((faces, rounds) => faces ** (1 - rounds));`], {}, pool),
   ).toMatchObject([{ verdict: 'right' }, { verdict: 'right' }]);
 });
 
@@ -104,7 +104,7 @@ test.each([
   ...addForRelease(['a loop of slow calls', 'const all = new Float64Array(2e4); for (;;) all.indexOf(1);']),
 ])('an answer that stalls in a built-in function is flagged for manual grading: %s', async (_, body) => {
   const own = new GraderPool({ ...CPU_LIMITS, stallMs: 500 });
-  const cells = CELLS.with(1, `check.bothAttack(() => { ${body} });`);
+  const cells = CELLS.with(1, `check.allRecorded(() => { ${body} });`);
   expect(await gradeSources(cells, {}, own).finally(() => own.end())).toMatchObject([
     { verdict: 'by hand', message: expect.stringContaining('CPU time') },
     { verdict: 'right' },

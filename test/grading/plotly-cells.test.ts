@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { gradeSources } from './grade-sources.js';
 
-const RIGHT = 'check.bothAttack((m: number, l: number) => (1 - l) ** (m + extra.value));';
+const RIGHT = 'check.allRecorded((m: number, l: number) => (1 - l) ** (m * m - m + extra.value));';
 const EXTRA = 'const extra = { value: 0 };';
 const TRACES = "'plot', [{ y: [1, 2] }]";
 

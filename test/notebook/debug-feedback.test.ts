@@ -120,8 +120,6 @@ describe('the hint that a handler must return its send actions', () => {
       () => check.paxosStore({ start, on: { Call: drop } }),
     ],
     ['the role that a submitted function returns', () => check.reliableBroadcast(() => ({ start }))],
-    ['a single submitted handler', () => check.acknowledge(drop as never)],
-    ['either of two submitted handlers', () => check.acceptor({ Collect: drop, Begin: drop } as never)],
   ])('is shown if nothing was sent by %s', (_, ask) => {
     expect(ask().message).toContain(HINT);
   });

@@ -15,7 +15,6 @@ import { decide, send } from '../../src/model/actions.js';
 import { check } from '../../src/notebook/check-assignments.js';
 import { toDisplayable, VERDICT_TYPE } from '../../src/notebook/display-feedback.js';
 import { ownBit } from '../../src/protocols/consensus/naive-protocols.js';
-import { acceptor } from '../../src/protocols/paxos/paxos.js';
 
 const createFeedback = (verdict: Verdict, message: string, more: Partial<Feedback> = {}): Feedback => ({
   id: 'acknowledge',
@@ -151,39 +150,24 @@ test('each check reports a stub as not started, with its exercise number and max
   const stub = () => todo();
   const role = { start: stub };
   const found = [
-    check.allAgree(stub),
-    check.nonTrivial(stub),
     check.candidate(role),
-    check.bothAttack(stub),
-    check.acknowledge(stub),
+    check.allRecorded(stub),
     check.plan({ A: role, B: role }),
-    check.isQuorum(stub),
-    check.acceptor({ Collect: stub, Begin: stub }),
     check.oneValue(always('one value', stub)),
   ];
   expect(
     found.map(({ assignment, verdict, of: createFeedback }) => [assignment, verdict, createFeedback]),
   ).toEqual([
-    ['3.1', 'not started', 2],
-    ['3.2', 'not started', 3],
     ['3.3', 'not started', 5],
-    ['4.1', 'not started', 2],
-    ['4.2', 'not started', 3],
+    ['1.2', 'not started', 2],
     ['4.1', 'not started', 5],
-    ['6.1', 'not started', 2],
-    ['6.2', 'not started', 5],
     ['7.1', 'not started', 3],
   ]);
 });
 
 test('a correct answer earns full points and is displayed as right', async () => {
   const found = [
-    check.bothAttack((messages, loss) => (1 - loss) ** messages),
-    check.acknowledge((me, _, from) => [
-      { arrived: me.arrived + 1 },
-      send(from, { type: 'Acknowledge' }),
-      decide('attack'),
-    ]),
+    check.allRecorded((nodes, loss) => (1 - loss) ** (nodes * (nodes - 1))),
     check.plan({
       A: {
         start: () => [
@@ -196,17 +180,15 @@ test('a correct answer earns full points and is displayed as right', async () =>
       },
       B: { start: () => ({}), on: { Go: (me: object) => [me, decide('attack')] } },
     }),
-    check.isQuorum((voices, nodes) => voices > nodes / 2),
-    check.acceptor(acceptor.on as never),
     check.oneValue(
       always('one value', ({ nodes }) => new Set(nodes.flatMap(({ decisions }) => decisions)).size < 2),
     ),
   ];
   expect(found.map(({ verdict }) => verdict)).toEqual(found.map(() => 'right'));
-  expect(found.map(({ points }) => points)).toEqual([2, 3, 5, 2, 5, 3]);
+  expect(found.map(({ points }) => points)).toEqual([2, 5, 3]);
   for (const one of found) {
     const bundle = await one[displaySymbol]();
     expect(bundle['text/plain']).toMatch(/^✓ right/);
   }
-  expect((await found[2]?.[displaySymbol]())?.['text/html']).toContain('<img alt=');
+  expect((await found[1]?.[displaySymbol]())?.['text/html']).toContain('<img alt=');
 });

@@ -1,16 +1,6 @@
 // @module-tag long
 import { expect, test } from 'vitest';
-import {
-  type Bit,
-  check,
-  consistency,
-  defeat,
-  explore,
-  fuzz,
-  ownBit,
-  system,
-  twoGenerals,
-} from '../../src/index.js';
+import { check, consistency, defeat, explore, fuzz, ownBit, system, twoGenerals } from '../../src/index.js';
 import { type Displayable, displaySymbol } from '../../src/jupyter/display.js';
 
 const display = async (result: object) => (result as Displayable)[displaySymbol]();
@@ -44,13 +34,11 @@ test.each([explore, fuzz])(
 );
 
 test('feedback suggests ** if a wrong formula uses ^ as a power, but not if XOR may be intended', () => {
-  expect(check.bothAttack((count: number, p: number) => (1 - p) ^ count).message).toMatch(
+  expect(check.allRecorded((count: number, p: number) => (1 - p) ^ count).message).toMatch(
     /^Your answer uses \^.*\*\*/,
   );
-  expect(check.bothAttack((count: number) => count + 'p^2'.length).message).not.toContain('XOR');
-  const parity = check.orderVote(
-    (own: Bit, others: readonly Bit[]) => others.reduce((a, b) => a ^ b, own) as Bit,
-  );
+  expect(check.allRecorded((count: number) => count + 'p^2'.length).message).not.toContain('XOR');
+  const parity = check.nextRound((...given: number[]) => given.reduce((a, b) => a ^ b, 0));
   expect(parity.verdict).not.toBe('right');
   expect(parity.message).not.toContain('XOR');
 });

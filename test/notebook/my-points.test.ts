@@ -40,24 +40,26 @@ test("tallies each notebook's points and unfinished assignments, and the total",
   ]);
 });
 
+const readTimeout = ({ network }: { network?: { timeout?: number } }) => network?.timeout ?? 10;
+
 test('counts an assignment that is worth a single point', async () => {
-  const output = await check.folded(() => [0, 1, 0, 1])[displaySymbol]();
-  const notebook = saved('09.ipynb', task('9.1', 1), answered(output['text/plain'] as string));
-  expect(tallyPoints([notebook])[0]).toEqual({ notebook: '09', points: '1 of 1', 'still to do': '' });
+  const output = await check.readTimeout(readTimeout)[displaySymbol]();
+  const notebook = saved('00.ipynb', task('0.4', 1), answered(output['text/plain'] as string));
+  expect(tallyPoints([notebook])[0]).toEqual({ notebook: '00', points: '1 of 1', 'still to do': '' });
 });
 
 test('tallyPoints() reads structured check outputs, names the copy that has the points, and counts them once', async () => {
-  const { 'text/plain': _, ...data } = await check.folded(() => [0, 1, 0, 1])[displaySymbol]();
+  const { 'text/plain': _, ...data } = await check.readTimeout(readTimeout)[displaySymbol]();
   const solved = { cell_type: 'code', source: '', outputs: [{ data }, { text: 'A later line.' }] };
-  const original = saved('09.ipynb', task('9.1', 3), task('9.1', 3), answered());
-  const copy = saved('09-Copy1.ipynb', task('9.1', 1), solved);
+  const original = saved('00.ipynb', task('0.4', 3), task('0.4', 3), answered());
+  const copy = saved('00-Copy1.ipynb', task('0.4', 1), solved);
   expect(tallyPoints([copy, original])).toEqual([
-    { notebook: '09-Copy1', points: '1 of 1', 'still to do': '' },
-    { notebook: '09', points: '0 of 3', 'still to do': '9.1 (done in 09-Copy1)' },
+    { notebook: '00-Copy1', points: '1 of 1', 'still to do': '' },
+    { notebook: '00', points: '0 of 3', 'still to do': '0.4 (done in 00-Copy1)' },
     { notebook: 'all', points: '3 of 3', 'still to do': '0' },
   ]);
-  const answeredToo = saved('09.ipynb', task('9.1', 3), solved);
-  expect(tallyPoints([copy, answeredToo]).map(({ notebook }) => notebook)).toEqual(['09', 'all']);
+  const answeredToo = saved('00.ipynb', task('0.4', 3), solved);
+  expect(tallyPoints([copy, answeredToo]).map(({ notebook }) => notebook)).toEqual(['00', 'all']);
 });
 
 test('tallyPoints() counts hand-graded written answers separately, and lists blank ones as still to do', () => {
@@ -93,4 +95,21 @@ test('a tick does not count once a line behind it has changed, unless a copy has
     { notebook: '03-Copy1', points: '2 of 2' },
     { notebook: 'all', points: '2 of 2' },
   ]);
+});
+
+test('an assignment whose check was removed is graded by hand, unless the notebook still shows its points', async () => {
+  const data = await check.bothAttack((messages, loss) => (1 - loss) ** messages)[displaySymbol]();
+  expect(data['text/plain']).toMatch(/^○ not checked.*your teacher marks it/s);
+  const cells = [
+    task('4.1', 2),
+    { cell_type: 'code', source: 'check.bothAttack(mine);', outputs: [{ data }] },
+    task('4.2', 3),
+    { cell_type: 'code', source: 'check.acknowledge(() => todo());' },
+    task('5.1', 2),
+    { ...answered('✓ right (assignment 5.1, 2 of 2 points).'), source: 'check.mayStop(mine);' },
+  ];
+  expect(tallyPoints([saved('old.ipynb', ...cells)])[0]).toMatchObject({
+    points: '2 of 2, and 5 graded by hand',
+    'still to do': '4.2',
+  });
 });

@@ -49,7 +49,7 @@ test('on unmodified tslab, outputs appear in order in their own cells, and an ou
      console.log('printed');
      show(table([{ nodes: 3 }]));
      6 * 7`,
-    'check.mayStop(() => 0);\ncheck.mayStop((nodes: number) => Math.ceil(nodes / 2) - 1)',
+    'check.allRecorded(() => 0);\ncheck.allRecorded((n: number, loss: number) => (1 - loss) ** (n * n - n))',
     "challenge('lone attack')",
     "show('temporary'); clearOutput();",
     "show(Promise.reject(new Error('no luck')))",

@@ -62,7 +62,7 @@ async function startRun(address: string) {
   return { worker, caller, answers };
 }
 const ANSWERS = ['LOVELACE', 'HOPPER'];
-const PERSONAL = /lovelace|hopper|bothAttack/i;
+const PERSONAL = /lovelace|hopper|allRecorded/i;
 
 /** Each starts a fault, and returns the function that ends it. */
 const FAULTS: Record<string, (redis: Redis) => Promise<() => Promise<unknown>>> = {
@@ -223,7 +223,7 @@ describe.skipIf(process.platform === 'win32')(
   'when a process that uses the Redis queue receives a signal,',
   () => {
     function start(line: string, redis: Redis): Running {
-      const cells = [{ cell_type: 'code', source: right.bothAttack, outputs: [] }];
+      const cells = [{ cell_type: 'code', source: right.allRecorded, outputs: [] }];
       const cwd = folderWith({
         'class/lovelace/a.ipynb': JSON.stringify({ cells, metadata: {}, nbformat: 4 }),
       });
@@ -245,7 +245,7 @@ describe.skipIf(process.platform === 'win32')(
         const caller = await startSubmitting(line, redis);
         await redis.client.config('SET', 'maxmemory', 1);
         expect((await caller.end('SIGINT')).code).toBe(130);
-        expect(await redis.findKeys(/lovelace|bothAttack|paxos/)).toEqual([]);
+        expect(await redis.findKeys(/lovelace|allRecorded|paxos/)).toEqual([]);
         expect(await redis.client.keys('*:wait')).toEqual([]);
       },
     );
@@ -275,7 +275,7 @@ describe.skipIf(process.platform === 'win32')(
       ];
       const worker = spawn(process.execPath, args, { detached: true, stdio: 'ignore' });
       onTestFinished(() => void worker.kill('SIGKILL'));
-      const slow = `for (let i = 0; i < 1e6; i++);\n${right.bothAttack}`;
+      const slow = `for (let i = 0; i < 1e6; i++);\n${right.allRecorded}`;
       const cells = [{ cell_type: 'code', source: slow, outputs: [] }];
       const notebook = JSON.stringify({ cells, metadata: {}, nbformat: 4 });
       const folder = folderWith({ 'class/ada/a.ipynb': notebook, 'class/bob/a.ipynb': notebook });
@@ -285,8 +285,8 @@ describe.skipIf(process.platform === 'win32')(
       await expect.poll(() => redis.findKeys(secondJob), { interval: 5 }).toHaveLength(1);
       process.kill(-(worker.pid as number), 'SIGINT');
       expect((await graded).code).toBe(0);
-      const grades: { assignment: string }[] = JSON.parse(readFileSync(join(folder, 'grades.json'), 'utf8'));
-      const answered = grades.filter(({ assignment }) => assignment === '4.1');
+      const grades: { id: string }[] = JSON.parse(readFileSync(join(folder, 'grades.json'), 'utf8'));
+      const answered = grades.filter(({ id }) => id === 'allRecorded');
       expect(answered).toMatchObject([{ verdict: 'right' }, { verdict: 'right' }]);
     });
 

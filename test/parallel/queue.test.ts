@@ -161,7 +161,7 @@ describe.skipIf(process.platform === 'win32')('a Redis queue', () => {
   });
 
   it('produces the same grades as local grading, and leaves no student data behind', async () => {
-    const cells = [right.bothAttack, right.acknowledge].map((source) => ({
+    const cells = [right.countMessages, right.liveIds].map((source) => ({
       cell_type: 'code',
       source,
       outputs: [],
@@ -181,8 +181,8 @@ describe.skipIf(process.platform === 'win32')('a Redis queue', () => {
       return readFileSync(join(folder, out), 'utf8');
     };
     const remote = await graded('there.csv', '--queue', redis.address());
-    expect(remote).toContain('ada,04-two-generals,4.1,2,2,right');
-    expect(await redis.findKeys(/\b(ada|bob|bothAttack|verdict)\b/)).toEqual([]);
+    expect(remote).toContain('ada,00-start-here,0.1,1,1,right');
+    expect(await redis.findKeys(/\b(ada|bob|countMessages|verdict)\b/)).toEqual([]);
     expect(remote).toBe(await graded('here.csv', '--workers', '1'));
   });
 
@@ -298,7 +298,7 @@ describe.skipIf(process.platform === 'win32')('a Redis queue', () => {
     await endInitialWorkers();
     const other = await startWorker([], join(folder, 'dist', 'cli', 'main.js'));
     // Grading always uses the queue, whereas a short sweep would finish on the caller's own thread.
-    const cells = [{ cell_type: 'code', source: right.bothAttack, outputs: [] }];
+    const cells = [{ cell_type: 'code', source: right.allRecorded, outputs: [] }];
     const cwd = folderWith({ 'class/ada/a.ipynb': JSON.stringify({ cells, metadata: {}, nbformat: 4 }) });
     const caller = startCommand(['grade', 'class', '--out', 'grades.csv', '--queue', redis.address()], {
       cwd,
@@ -308,7 +308,7 @@ describe.skipIf(process.platform === 'win32')('a Redis queue', () => {
     await other.prints(/Ignoring jobs .* another version of quorumlab/);
     await startWorker();
     expect(await caller.ended).toMatchObject({ code: 0 });
-    expect(readFileSync(join(cwd, 'grades.csv'), 'utf8')).toContain('ada,04-two-generals,4.1,2,2,right');
+    expect(readFileSync(join(cwd, 'grades.csv'), 'utf8')).toContain('ada,01-snapshots,1.1,2,2,right');
   });
 
   it('rejects a wrong password without printing it, and rejects invalid queue options', async () => {

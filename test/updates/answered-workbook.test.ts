@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { readGuess, writeGuess } from '../../export/src/guess-line.js';
 import { upgradeId } from '../../src/assignments/editions/editions.js';
+import { hasRemovedCheck } from '../../src/assignments/retired/retired-assignments.js';
 import { findCheckCalls } from '../../src/grading/cells/find-assignments.js';
 import { recordHandout } from '../../src/grading/cells/handout-cells.node.js';
 import { hideGuessResults } from '../../src/grading/cells/hide-guess-results.js';
@@ -171,29 +172,35 @@ test.each<[string, (source: string) => string]>([
   },
 );
 
-async function gradeChapters(folder: Folder): Promise<Record<string, number>> {
+async function gradeChapters(folder: Folder): Promise<Record<string, number | 'by hand'>> {
   const toCells = (notebook: Notebook) => parseNotebookCells(Buffer.from(JSON.stringify(notebook)));
   const handouts = Object.entries(current).map(([name, notebook]) =>
     recordHandout({ name, cells: toCells(notebook), released: toCells(notebook) }),
   );
-  const earned: Record<string, number> = {};
+  const earned: Record<string, number | 'by hand'> = {};
   for (const [name, notebook] of Object.entries(folder)) {
     if (name.startsWith('lab-')) continue;
     const grades = await gradeNotebook(toCells(notebook), quickGrader, { handouts });
-    for (const { id, points } of pickBestGrades(grades)) if (points > 0) earned[id] = points;
+    for (const { id, points, verdict } of pickBestGrades(grades)) {
+      if (points > 0) earned[id] = points;
+      else if (verdict === 'by hand' && hasRemovedCheck(id)) earned[id] = verdict;
+    }
   }
   return earned;
 }
 
 // Grading the labs' solutions takes minutes. Their own tests do that, and the first test here finds them unchanged.
-test('every answer in the chapters earns its full points after the update', async () => {
+test('every answer in the chapters earns its full points after the update, or awaits the teacher if its check was removed', async () => {
   const earned = await gradeChapters(solved.after);
   // The points that the notebooks of 448cc3d1 state.
   const texts = Object.values(old)
     .flatMap(({ cells }) => cells.map(getSource))
     .join('\n');
   const stated = Array.from(texts.matchAll(/^\*\*(\d+b?\.\d+) \((\d+) points?\)/gm)).map(
-    ([, number, points]) => [upgradeId(number as string), Number(points)],
+    ([, number, points]) => {
+      const id = upgradeId(number as string);
+      return [id, hasRemovedCheck(id) ? 'by hand' : Number(points)];
+    },
   );
   expect(earned).toEqual(Object.fromEntries(stated));
 });

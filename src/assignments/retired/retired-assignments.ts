@@ -12,74 +12,50 @@ import { takeOver } from '../replicated-log/log-takeover.js';
 import { steadyMessages } from '../replicated-log/stable-leader-message-count.js';
 import { breakEarlyStopping } from '../signatures-and-synchrony/break-early-stopping.js';
 import { oralTrace } from '../signatures-and-synchrony/trace-oral-messages.js';
-import { acceptorHandlers } from './acceptor-handlers.js';
-import { acknowledge } from './acknowledgement-handler.js';
-import { learning } from './adaptive-failure-detector.js';
-import { allAgree } from './agreement-probability.js';
-import { bothAttack } from './attack-probability.js';
-import { harmsFrom } from './break-even-loss-rate.js';
-import { breakThree } from './break-three-generals.js';
 import { oralMany, oralOne, reliableBroadcast } from './byzantine-lab-stages.js';
-import { proposal } from './choose-proposal.js';
-import { wronglySuspected } from './false-suspicion-probability.js';
-import { accepts } from './fencing-tokens.js';
-import { orderVote } from './lieutenant-vote.js';
-import { isQuorum } from './majority-quorum.js';
-import { markerRule } from './marker-rule.js';
-import { neverArrives } from './message-loss-probability.js';
-import { cutRole } from './messages-across-a-cut.js';
-import { nodesFor } from './nodes-needed.js';
-import { nonTrivial } from './non-triviality.js';
-import { folded } from './order-tree-majorities.js';
 import { paxosBasic, paxosLiveness, paxosRecovery, paxosSafety, paxosStore } from './paxos-lab-stages.js';
-import { recoveryLines } from './recovery-line.js';
-import { repairAcceptor } from './repair-acceptor.js';
+import { isLeftToTeacher, leaveToTeacher } from './removed-checks.js';
 import { repairedKing } from './repair-phase-king.js';
-import { ringMessages } from './ring-election-messages.js';
-import { roundsFor } from './rounds-needed.js';
-import { lastClocks } from './stamp-vector-clocks.js';
-import { mayStop } from './tolerated-crashes.js';
-import { onTimeout } from './two-phase-commit-timeouts.js';
 
 /**
- * Assignments that no current notebook contains. Each keeps its check and its id, so that students' older copies still
- * run and grade. This folder also has the written answer `paxosReport`, and the public type `AcceptorHandlers`.
+ * Assignments that no current notebook contains. Each keeps its id and its points, so that students' older copies still
+ * run and grade. This folder also has the written answer `paxosReport`.
  */
 export const RETIRED = {
   /** Retired. The marker rule. */
-  markerRule,
+  markerRule: leaveToTeacher('markerRule', 5),
   /** Retired. Messages that cross a cut. */
-  cutRole,
+  cutRole: leaveToTeacher('cutRole', 3),
   /** Retired. The vector clocks of a run. */
-  lastClocks,
+  lastClocks: leaveToTeacher('lastClocks', 3),
   /** Retired. The latest consistent cut within a cut. */
-  recoveryLines,
+  recoveryLines: leaveToTeacher('recoveryLines', 3),
   /** Retired. Timeouts in two-phase commit. */
-  onTimeout,
+  onTimeout: leaveToTeacher('onTimeout', 3),
   /** Retired. The message count of a ring election. */
-  ringMessages,
+  ringMessages: leaveToTeacher('ringMessages', 3),
   /** Retired. Fencing tokens. */
-  accepts,
+  accepts: leaveToTeacher('accepts', 3),
   /** Retired. The probability that three voters agree. */
-  allAgree,
+  allAgree: leaveToTeacher('allAgree', 2),
   /** Retired. Non-triviality. */
-  nonTrivial,
+  nonTrivial: leaveToTeacher('nonTrivial', 3),
   /** Retired. The probability that both generals attack. */
-  bothAttack,
+  bothAttack: leaveToTeacher('bothAttack', 2),
   /** Retired. Acknowledging a proposal. */
-  acknowledge,
+  acknowledge: leaveToTeacher('acknowledge', 3),
   /** Retired. The number of crashes that a majority tolerates. */
-  mayStop,
+  mayStop: leaveToTeacher('mayStop', 2),
   /** Retired. The probability that a message never arrives. */
-  neverArrives,
+  neverArrives: leaveToTeacher('neverArrives', 3),
   /** Retired. The value that a leader proposes. */
-  proposal,
+  proposal: leaveToTeacher('proposal', 4),
   /** Retired. Majority quorums. */
-  isQuorum,
+  isQuorum: leaveToTeacher('isQuorum', 2),
   /** Retired. The Paxos acceptor. */
-  acceptor: acceptorHandlers,
+  acceptor: leaveToTeacher('acceptor', 5),
   /** Retired. The loss rate above which more nodes do harm. */
-  harmsFrom,
+  harmsFrom: leaveToTeacher('harmsFrom', 3),
   /** Retired. Paxos with one proposer. */
   paxosBasic,
   /** Retired. Paxos with competing proposers. */
@@ -91,9 +67,9 @@ export const RETIRED = {
   /** Retired. A replicated key-value store. */
   paxosStore,
   /** Retired. The probability that a live node is suspected. */
-  wronglySuspected,
+  wronglySuspected: leaveToTeacher('wronglySuspected', 2),
   /** Retired. An adaptive failure detector. */
-  learning,
+  learning: leaveToTeacher('learning', 4),
   /** Retired. What an uncertain participant may conclude from the others. */
   afterAsking,
   /** Retired. Linearizations of four histories. */
@@ -105,9 +81,9 @@ export const RETIRED = {
   /** Retired. What a leader proposes in five situations. */
   mustPropose,
   /** Retired. The number of rounds for a required probability. */
-  roundsFor,
+  roundsFor: leaveToTeacher('roundsFor', 3),
   /** Retired. The repair of an acceptor that answers retransmissions. */
-  repairAcceptor,
+  repairAcceptor: leaveToTeacher('repairAcceptor', 5),
   /** Retired. Consistency as a property. */
   oneValue,
   /** Retired. Flexible quorums. */
@@ -121,9 +97,9 @@ export const RETIRED = {
   /** Retired. An attack on signed broadcast that stops early. */
   breakEarlyStopping,
   /** Retired. Majorities in a tree of orders. */
-  folded,
+  folded: leaveToTeacher('folded', 1),
   /** Retired. The vote of a lieutenant. */
-  orderVote,
+  orderVote: leaveToTeacher('orderVote', 3),
   /** Retired. OM(1). */
   oralOne,
   /** Retired. OM(m), with points. */
@@ -131,9 +107,9 @@ export const RETIRED = {
   /** Retired. Reliable broadcast, with points. */
   reliableBroadcast,
   /** Retired. A traitor among three generals. */
-  breakThree,
+  breakThree: leaveToTeacher('breakThree', 2),
   /** Retired. The number of nodes for a required reliability. */
-  nodesFor,
+  nodesFor: leaveToTeacher('nodesFor', 4),
   /** Retired. A schedule that breaks a store that fences only writes. */
   arrivalOrder,
   /** Retired. A node's next round number. */
@@ -145,3 +121,7 @@ export const RETIRED = {
   /** Retired. A repaired phase king for n > 3k. */
   repairedKing,
 };
+
+/** Whether an assignment is retired, and has lost its check. */
+export const hasRemovedCheck = (id: string): boolean =>
+  Object.values(RETIRED).some(({ definition }) => definition.id === id && isLeftToTeacher(definition));

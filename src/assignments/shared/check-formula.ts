@@ -15,7 +15,7 @@ type Formula = (...given: number[]) => number;
 
 /** An assignment that asks for a formula. */
 interface Question {
-  /** The signature of the answer, such as 'mayStop(nodes)'. */
+  /** The signature of the answer, such as 'allRecorded(nodes, loss)'. */
   readonly call: string;
   /** The argument lists to test. */
   readonly points: readonly (readonly number[])[];

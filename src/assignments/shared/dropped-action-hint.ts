@@ -5,7 +5,7 @@ import type { AnyRole } from '../../model/role.js';
 import { type Finding, passes } from './feedback.js';
 import { extendHeadline } from './message-parts.js';
 
-export const DROPPED_ACTION_HINT =
+const DROPPED_ACTION_HINT =
   'If you use `role` and not `machine`, an action that is called but not returned is dropped. Write `return [me, send(…)]`, not `send(…); return me`.';
 
 /** Adds the hint to the feedback on a role that has sent nothing in the failing run. */

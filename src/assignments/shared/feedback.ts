@@ -276,7 +276,7 @@ export function ignoreRejection(result: unknown): unknown {
   return result;
 }
 
-/** Formats a call as source code: `harmsFrom(3)`, `ringMessages([2, 1])`. */
+/** Formats a call as source code: `quorumSize(4, 1, 0)`. */
 export const formatCall = (name: string, ...given: readonly Argument[]): string =>
   `${name}(${given.map((one) => (typeof one === 'number' ? one : `[${one.join(', ')}]`)).join(', ')})`;
 

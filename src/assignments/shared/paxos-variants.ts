@@ -33,14 +33,14 @@ interface Leader {
   reports: Accepted[];
 }
 
-export const nameAcceptors = (count: number): string[] => [...'ABCDE'].slice(0, count);
+const nameAcceptors = (count: number): string[] => [...'ABCDE'].slice(0, count);
 
-export const nameVariantNodes = ({ inputs, acceptors }: Variant): string[] => [
+const nameVariantNodes = ({ inputs, acceptors }: Variant): string[] => [
   ...inputs.map((_, i) => `leader ${i + 1}`),
   ...nameAcceptors(acceptors),
 ];
 
-export function createVariantSystem(variant: Variant): System {
+function createVariantSystem(variant: Variant): System {
   const { inputs, acceptors, acceptor } = variant;
   const leaders = inputs.map((_, id) => createLeader(variant, id));
   return system({

@@ -5,8 +5,6 @@ import { createRandom, getGradedStudent } from './per-student-questions.js';
 /** The checks that take a student's name to draw a per-student case. */
 export const PER_STUDENT_CHECKS = [
   'recordedSnapshot',
-  'lastClocks',
-  'recoveryLines',
   'linearizations',
   'historyWitnesses',
   'breakRelayVote',
@@ -17,7 +15,6 @@ export const PER_STUDENT_CHECKS = [
   'takeOver',
   'chain',
   'valencesOf',
-  'folded',
   'oralTrace',
   'oralVotes',
 ] as const;

@@ -27,7 +27,7 @@ export function withStudentQuestions<Result>(student: GradedStudent, check: () =
 const EXTRA_QUESTIONS = 8;
 
 /** Returns a generator of numbers in [0, 1) that is seeded by the student, or null in a notebook. */
-export function getStudentRandom(): (() => number) | null {
+function getStudentRandom(): (() => number) | null {
   return current === null ? null : createRandom(current.student);
 }
 

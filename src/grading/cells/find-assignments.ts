@@ -37,7 +37,7 @@ export function findCheck(name: string, course = NO_COURSE): Check | undefined {
 export const findAssignment = (name: string, first: unknown, course = NO_COURSE): Assignment | undefined =>
   getCatalog(course).find(name, first);
 
-/** Finds calls such as `check.bothAttack(mine)` or `check.survives('covering', mine)` in a cell's source. */
+/** Finds calls such as `check.plan(mine)` or `check.survives('covering', mine)` in a cell's source. */
 export const findAssignments = (cell: string, course = NO_COURSE): Assignment[] =>
   findCheckCalls(cell).flatMap(({ name, literal }) => getCatalog(course).find(name, literal) ?? []);
 

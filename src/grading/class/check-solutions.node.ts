@@ -1,5 +1,6 @@
 /** A check may be edited after its release, so the grader tests it on the course's own solution before it trusts it. */
 import { createHash } from 'node:crypto';
+import { hasRemovedCheck } from '../../assignments/retired/retired-assignments.js';
 import { NOT_STARTED } from '../../assignments/shared/feedback.js';
 import type { Notebook } from '../../jupyter/notebook.js';
 import { type FileCell, toFileCells } from '../../jupyter/parse-ipynb.js';
@@ -46,7 +47,7 @@ export async function findFailedSolutions(
     for (const grade of await gradeSolutions(handout, options)) {
       const { id, verdict, points, of, message, hidden } = grade;
       const stated = handout.assignments.find((one) => one.id === id);
-      if (stated === undefined || of === 0 || verdict === 'right') continue;
+      if (stated === undefined || of === 0 || verdict === 'right' || hasRemovedCheck(id)) continue;
       failed.push(grade);
       const problem =
         verdict === 'by hand'

@@ -3,6 +3,7 @@
  * course's own checks, points and settings. The version of Quorumlab is no input.
  */
 
+import { CHECK_REMOVED } from '../../assignments/retired/removed-checks.js';
 import {
   awaitsMark,
   formatAnswerKey,
@@ -46,13 +47,17 @@ export function keepFinalGrades(
     // `unmatched` stands for work that may be the student's, and that the final grade did not count.
     if (own.unmatched || old.notebook !== grade.notebook) return grade;
     const { basis, points } = old;
-    if (basis) compared.push(grade);
-    if (!(basis ? hasSameInputs(grade, points, basis, inputs) : mayHaveSameInputs(grade, points)))
-      return grade;
-    const restored = restoreGrade(own, points, basis, deadlines);
+    const version = lacksCheck(grade) ? findCountedVersion(grade, basis) : {};
+    if (basis) compared.push({ ...grade, ...version });
+    const isSame = basis
+      ? hasSameInputs({ ...grade, ...version }, points, basis, inputs)
+      : mayHaveSameInputs(grade, points, old);
+    if (!isSame) return grade;
+    const restored = restoreGrade({ ...own, ...version }, points, basis, deadlines);
     // A notebook without a deadline was due in the run that named it.
     const wasNamed = grade.notDue && !deadlines?.due.has(grade.notebook) && points === 0;
-    if (wasNamed) return restored;
+    // Without a check, there is no new result to announce or to adopt.
+    if (wasNamed || (lacksCheck(grade) && !grade.unmatched)) return restored;
     if (regrade) return grade;
     const { student, notebook, id, assignment } = grade;
     const after = isFinal(grade) ? grade.points : 'open';
@@ -60,6 +65,18 @@ export function keepFinalGrades(
     return restored;
   });
   return { grades, kept, compared };
+}
+
+const lacksCheck = ({ review, message }: GradebookRow): boolean =>
+  (review?.automatic?.message ?? message).startsWith(CHECK_REMOVED);
+
+/** A removed check no longer picks the best of several versions, so the record must say which one has counted. */
+function findCountedVersion(
+  { review }: GradebookRow,
+  basis: Basis | undefined,
+): Pick<GradebookRow, 'file' | 'answer'> {
+  const version = review?.versions.find(({ file }) => file === basis?.file);
+  return version ? { file: version.file, answer: version.cells.at(-1)?.source ?? '' } : {};
 }
 
 /** An input that an earlier release did not record counts as the same, and is recorded from now on. */
@@ -85,9 +102,11 @@ function hasSameInputs(grade: GradebookRow, points: number, old: Basis, inputs: 
 }
 
 /** The first releases recorded only the points. Those stay, unless the student's work or the teacher's mark explains the change. */
-function mayHaveSameInputs(grade: GradebookRow, points: number): boolean {
+function mayHaveSameInputs(grade: GradebookRow, points: number, { wasWrong }: RecordedGrade): boolean {
   const { verdict, review, ungraded, message } = grade;
-  if (awaitsMark(grade)) return points > 0 && !ungraded && message !== WRITTEN && !review?.earlier;
+  // Any other 0 may be for a blank answer that the student has written since.
+  const wasAttempted = points > 0 || (wasWrong === true && lacksCheck(grade));
+  if (awaitsMark(grade)) return wasAttempted && !ungraded && message !== WRITTEN && !review?.earlier;
   const isJudged = !['set by teacher', 'not started', 'missing', 'unreadable'].includes(verdict);
   return grade.points === points || (isJudged && grade.points < points && !grade.pointsBeforePenalty);
 }

@@ -10,7 +10,12 @@ import {
   listAssignments,
   readNumbers,
 } from '../cells/find-assignments.js';
-import { compareWithHandouts, fingerprintCell, type Stub } from '../cells/handout-cells.node.js';
+import {
+  compareWithHandouts,
+  fingerprintCell,
+  isWorkbookText,
+  type Stub,
+} from '../cells/handout-cells.node.js';
 import { writeRepairCell } from '../individual/homework-notebook.js';
 import { type CellGrade, flagAnswer, type GradingOptions, MAGICS, SYNTAX_ERROR } from '../runner/grade.js';
 import type { Grader } from '../runner/grader-pool.node.js';
@@ -27,6 +32,9 @@ export interface NotebookOptions extends GradingOptions {
 /** The cell that `course release` adds. It contains the text of checks, and does nothing in the sandbox. */
 export const LOADS_CHECKS = /^quorumlab\.loadChecks\(/m;
 
+/** Matches a call such as `check.chain(stops, 'Ada')`, and captures what precedes the name. */
+const SIGNED_CALL = /(\bcheck\.\w+\(\w+),\s*(['"`]).*\2\s*\)/;
+
 /** Grades every attempt at an assignment in a notebook, in the order of the cells. */
 export async function gradeNotebook(
   cells: readonly FileCell[],
@@ -40,6 +48,7 @@ export async function gradeNotebook(
   const jobCells = cells.map(({ id, isCode, source, outputs = [] }, i) => ({
     source: isCode ? source : '',
     isHandout: isHandout[i] === true || LOADS_CHECKS.test(source),
+    isOnlySigned: SIGNED_CALL.test(source) && isWorkbookText(source.replace(SIGNED_CALL, '$1)')),
     isFigure: isFigureId(id) || outputs.some(({ data }) => PLOTLY in toRecord(data)),
     isRefused: !isHandout[i] && outputs.some(({ ename }) => ename === 'TypeScriptError'),
     isUntouchedRepair: repairStubs.includes(fingerprintCell(source)),

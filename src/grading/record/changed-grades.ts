@@ -23,6 +23,8 @@ export interface RecordedGrade extends Pick<GradebookRow, 'student' | 'notebook'
   readonly points: number | null;
   /** Unknown for a grade that was read from the results. */
   readonly basis?: Basis | undefined;
+  /** Set if the grade was read from the results, and a check had rejected the answer. */
+  readonly wasWrong?: true;
   /** Set once its absence from the results has been announced. */
   readonly isGone?: true;
   /** Set while it is open because the teacher has asked for a new version's grades, or because of a doubtful upload. */
@@ -144,7 +146,7 @@ export function compareGrades(
   const present = new Set(grades.map(formatAnswerKey));
   const students = new Set(grades.map(({ student }) => student));
   for (const [key, old] of recorded) {
-    const { points, basis, isGone, isReopened: _, ...target } = old;
+    const { points, basis, isGone, isReopened: _, wasWrong: __, ...target } = old;
     if (present.has(key) || !notebooks.has(old.notebook) || isGone) continue;
     if (points === null) {
       recorded.set(key, { ...old, isGone: true });
@@ -239,7 +241,15 @@ export function parseEarlierGrades(text: string): RecordedGrade[] {
     if (!student || !notebook || !assignment) return [];
     const id = readName(row.id) || upgradeId(assignment);
     const points = Number.parseFloat(String(row.points));
-    return { student, notebook, id, assignment, points: Number.isNaN(points) ? null : points };
+    const wasWrong = ['wrong', 'known mistake', 'wrong shape', 'stopped'].includes(String(row.verdict));
+    return {
+      student,
+      notebook,
+      id,
+      assignment,
+      points: Number.isNaN(points) ? null : points,
+      ...(wasWrong && { wasWrong }),
+    };
   });
 }
 

@@ -1,6 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { isBuiltIn } from '../../assignments/catalog.js';
+import { hasRemovedCheck } from '../../assignments/retired/retired-assignments.js';
 import { getSource, type Notebook } from '../../jupyter/notebook.js';
 import { parseNotebookCells } from '../../jupyter/parse-ipynb.js';
 import { ArgumentError } from '../../util/arguments/errors.js';
@@ -92,6 +93,7 @@ async function verifySolutions(file: string, release: Release, grader: Grader): 
     for (const { id, assignment, verdict, points, of, message } of await grade(solved, checks)) {
       // A built-in assignment may be released without a solution.
       if (verdict === 'right' || (verdict === 'not started' && !own.some((one) => one.id === id))) continue;
+      if (hasRemovedCheck(id)) continue;
       // A check that calls a solution between markers fails once that is removed.
       const remedy = checks === course ? '' : ` ${USE_HIDDEN}`;
       if (verdict === 'by hand')

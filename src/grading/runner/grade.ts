@@ -78,6 +78,8 @@ export interface JobCell {
   readonly source: string;
   /** Whether the cell is unchanged from the handout. */
   readonly isHandout?: boolean;
+  /** Whether it is unchanged from the workbook, apart from the student's name in the call of a check. */
+  readonly isOnlySigned?: boolean;
   /** Whether the cell has a saved plot, or was handed out for one. */
   readonly isFigure?: boolean;
   /** Whether the saved notebook shows that the kernel refused the cell for a type error. */

@@ -1,9 +1,19 @@
 /** Grades a notebook by running its cells in order in a sandbox. docs/grading-reference.md describes the rules. */
+import { CHECK_REMOVED } from '../../assignments/retired/removed-checks.js';
+import { hasRemovedCheck } from '../../assignments/retired/retired-assignments.js';
+import { NOT_STARTED } from '../../assignments/shared/feedback.js';
 import { MAX_STEPS } from '../../sandbox/limits.js';
 import { findAssignments, isWarmUp } from '../cells/find-assignments.js';
 import { compileCell } from './compile-cell.node.js';
 import { DependencyGraph } from './dependency-graph.js';
-import { type CellGrade, type GradingJob, pickBestGrade, toSuggestion } from './grade.js';
+import {
+  type CellGrade,
+  flagAnswer,
+  type GradingJob,
+  type JobCell,
+  pickBestGrade,
+  toSuggestion,
+} from './grade.js';
 import { type Plan, Session, type SessionGrade } from './session.node.js';
 
 export interface RunOptions {
@@ -46,9 +56,28 @@ export async function runNotebook(
   const isIndirect = ({ id, cell }: CellGrade): boolean => !mentioned[cell]?.some((one) => one.id === id);
   // A call in a function that a later cell runs has not been left out.
   const called = new Set(all.filter(isIndirect).map(({ id }) => id));
-  return all.flatMap(({ isUncalled, isBlocked: _, ...grade }) =>
-    isUncalled && called.has(grade.id) ? [] : grade,
+  return all
+    .flatMap(({ isUncalled, isBlocked: _, ...grade }) => (isUncalled && called.has(grade.id) ? [] : grade))
+    .map((grade) => (hasRemovedCheck(grade.id) ? gradeWithoutCheck(grade, job, graph) : grade));
+}
+
+/**
+ * Gives 0 to the stub of an assignment whose check was removed, and leaves any attempt to the teacher, even one that throws.
+ * Calling the answer would not tell them apart, because a half-finished one reaches `todo()` too.
+ */
+function gradeWithoutCheck(grade: CellGrade, job: GradingJob, graph: DependencyGraph): CellGrade {
+  const { id, assignment, of, cell } = grade;
+  const used = [...graph.findDependencies(graph.cells[cell] ?? [], cell)].filter(
+    ({ kind }) => kind !== 'import',
   );
+  const cells = [cell, ...used.map((one) => one.cell)].map((at) => job.cells[at] as JobCell);
+  // The record of a course's notebook also has the cells with the teacher's solutions.
+  const isStub =
+    cells.every(({ isHandout, isOnlySigned }) => isHandout || isOnlySigned) &&
+    used.some(({ uses }) => uses.has('todo'));
+  return isStub || grade.verdict === 'not started'
+    ? { id, assignment, verdict: 'not started', points: 0, of, message: NOT_STARTED, cell }
+    : { ...flagAnswer(grade, CHECK_REMOVED), cell };
 }
 
 /**

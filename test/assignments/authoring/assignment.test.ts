@@ -74,11 +74,11 @@ test('calling a check that is not defined tells the student to run the first cel
 test("a Catalog applies the course's point values, and looks up maximum points without running a check", () => {
   let calls = 0;
   const heavy = assignment({ name: 'heavy', points: 1, checks: () => ++calls > 0 });
-  const catalog = new Catalog([links, heavy], { 'T.1': 10, '4.1': 5 });
+  const catalog = new Catalog([links, heavy], { 'T.1': 10, '1.1': 5 });
   expect(catalog.find('heavy')).toEqual({ id: 'heavy', assignment: 'heavy', of: 1 });
   expect(calls).toBe(0);
   expect(catalog.run('links', [(n: number) => n])).toMatchObject({ points: 2.5, of: 10 });
-  expect(catalog.run('bothAttack', [(m: number, p: number) => (1 - p) ** m])).toMatchObject({
+  expect(catalog.run('allRecorded', [(n: number, p: number) => (1 - p) ** (n * (n - 1))])).toMatchObject({
     points: 5,
     of: 5,
   });

@@ -147,28 +147,6 @@ const SUBJECTS: { readonly [title: string]: Subject } = {
     ],
     allowsGaps: true,
   },
-  lastClocks: {
-    name: 'lastClocks',
-    write: writeList,
-    parts: ['[4, 4, 3]', '[2, 4, 1]', '[2, 3, 4]'].map((right) => [right, '[0, 0, 0]', 'the clock of']),
-    allowsGaps: true,
-  },
-  recoveryLines: {
-    name: 'recoveryLines',
-    write: writeList,
-    parts: ['[2, 2, 3]', '[4, 3, 3]', '[4, 3, 2]'].map((right) => [right, '[0, 0, 0]', 'the cut']),
-    allowsGaps: true,
-  },
-  onTimeout: {
-    name: 'onTimeout',
-    write: ([prepare, votes, decision]) =>
-      `(awaited) => (awaited === 'Prepare' ? ${prepare} : awaited === 'votes' ? ${votes} : ${decision})`,
-    parts: [
-      ["'abort'", "'commit'", "onTimeout('Prepare')"],
-      ["'abort'", "'commit'", "onTimeout('votes')"],
-      ["'wait'", "'commit'", "onTimeout('decision')"],
-    ],
-  },
   "a teacher's checks of fields, which a falsy or unequal value would pass": {
     name: 'own',
     course: defineCourse(`points: 3, checks: {
@@ -258,9 +236,6 @@ describe.each(Object.entries(SUBJECTS))('%s', (_, { name, course, write, parts, 
   });
 });
 
-const COLLECT = `(me, { round }, from) => round <= me.promised ? me
-  : [{ ...me, promised: round }, send(from, { type: 'Last', round, accepted: me.accepted })]`;
-
 const writeRule = (notVoted: string, aborted = "'abort'"): string =>
   `(replies) => replies.includes('commit') ? 'commit' : replies.includes('abort') ? ${aborted}
     : replies.includes('not voted') ? ${notVoted} : 'wait'`;
@@ -300,23 +275,11 @@ test.for<[name: string, rows: Row[]]>([
     ],
   ],
   ['oralTrace', [['() => ({ results: [0, 1, 0, 0, 0], decision: todo() })', 1, 'yet: decision.']]],
-  ['lastClocks', [['() => [[4, 4, 3], [2, todo(), 1]]', 1, 'the clock of']]],
   [
     'afterAsking',
     [
       [writeRule('todo()'), 2, "yet: afterAsking(['not voted'])"],
       [writeRule("'abort'", 'todo()'), 0, "yet: afterAsking(['abort'])"],
-    ],
-  ],
-  [
-    'acceptor',
-    [
-      [`{ Collect: ${COLLECT} }`, 2, 'Begin: The check needs a function'],
-      [
-        `{ Collect: ${COLLECT}, Begin: (me, { round }) => (round === 1 ? me : todo()) }`,
-        2,
-        'Collect is correct',
-      ],
     ],
   ],
   // These give no credit for a part, so that it cannot be guessed alone.

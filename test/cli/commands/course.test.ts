@@ -35,10 +35,10 @@ const notebook = (...cells: readonly string[]): string =>
     nbformat_minor: 4,
   });
 
-const attack = 'const attack = (count: number, loss: number): number => todo();\ncheck.bothAttack(attack);';
+const formula = 'const chance = (count: number, loss: number): number => todo();\ncheck.allRecorded(chance);';
 
 test('course release writes student copies to another folder or to a ZIP file', async () => {
-  const folder = folderWith({ 'mine/a.ipynb': notebook(attack) });
+  const folder = folderWith({ 'mine/a.ipynb': notebook(formula) });
   const release = (...flags: readonly string[]) => releaseConfirmed(['mine', '--to', ...flags], folder);
   expect(await release('theirs')).toEqual({ code: 0, stdout: `${join('theirs', 'a.ipynb')}\n`, stderr: '' });
   expect((await release('mine')).stderr).toContain(
@@ -61,7 +61,7 @@ test.each([
 ])('course release writes nothing if course.json has %j', async (settings, problem) => {
   const folder = folderWith({
     'course/course.json': JSON.stringify(settings),
-    'course/source/a/a.ipynb': notebook(attack),
+    'course/source/a/a.ipynb': notebook(formula),
     'course/source/b/b.ipynb': notebook('check.isQuorum(todo());'),
   });
   for (const from of ['course', 'course/source/a']) {
@@ -73,13 +73,13 @@ test.each([
 });
 
 test('grade says to delete the feedback pages of earlier runs', async () => {
-  const folder = folderWith({ 'class/ada/a.ipynb': notebook(attack), 'pages/bob.html': '' });
+  const folder = folderWith({ 'class/ada/a.ipynb': notebook(formula), 'pages/bob.html': '' });
   const { stderr } = await called(['grade', 'class', '--feedback', 'pages'], folder);
   expect(stderr).toContain('outdated grades: bob.html. Delete them');
 });
 
 test('course release --git commits the student copies to a repository', { tags: ['git'] }, async () => {
-  const folder = folderWith({ 'mine/a.ipynb': notebook(attack) });
+  const folder = folderWith({ 'mine/a.ipynb': notebook(formula) });
   const release = () => releaseConfirmed(['mine', '--to', 'theirs', '--git'], folder);
   for (const who of ['AUTHOR', 'COMMITTER']) {
     vi.stubEnv(`GIT_${who}_NAME`, 'A teacher');
@@ -98,10 +98,10 @@ test('course release --git commits the student copies to a repository', { tags: 
 
   const listCommitted = () => String(execFileSync('git', ['-C', join(folder, 'theirs'), 'ls-files']));
   writeFileSync(join(folder, 'mine/cut.svg'), '<svg/>');
-  writeFileSync(join(folder, 'mine/b.ipynb'), notebook('**A cut.** ![](cut.svg)', attack));
+  writeFileSync(join(folder, 'mine/b.ipynb'), notebook('**A cut.** ![](cut.svg)', formula));
   await release();
   expect(listCommitted()).toBe('b.ipynb\ncut.svg\n');
-  writeFileSync(join(folder, 'mine/b.ipynb'), notebook(attack));
+  writeFileSync(join(folder, 'mine/b.ipynb'), notebook(formula));
   rmSync(join(folder, 'theirs/cut.svg'));
   await release();
   expect(listCommitted()).toBe('b.ipynb\n');
@@ -113,7 +113,7 @@ test('git ignores a whole course created inside this repository, and the roster 
 }, async () => {
   const course = mkdtempSync(join(root, 'example-course-'));
   onTestFinished(() => rmSync(course, { recursive: true }));
-  const folder = folderWith({ 'a.ipynb': notebook(attack) });
+  const folder = folderWith({ 'a.ipynb': notebook(formula) });
   /** Creates a course, and lists the files that a repository around it would take. */
   async function listAdded(path: string): Promise<string[]> {
     expect((await called(['course', 'new', path, '--from', 'a.ipynb'], folder)).code).toBe(0);
@@ -139,7 +139,7 @@ test("git ignores the class's pages and the grades that the help's examples writ
     `${files.join('\n')}\n`,
   );
 
-  const folder = folderWith({ 'class/ada/a.ipynb': notebook(attack), 'pages/.gitignore': 'mine.txt' });
+  const folder = folderWith({ 'class/ada/a.ipynb': notebook(formula), 'pages/.gitignore': 'mine.txt' });
   await called(['grade', 'class', '--feedback', 'pages'], folder);
   execFileSync('git', ['init', '--quiet'], { cwd: folder });
   const ignored = ['pages/ada.html', 'pages/mine.txt'];
@@ -154,8 +154,8 @@ test('git ignores the grades that are written to any folder of the clone', { tag
   onTestFinished(() => rmSync(marks, { recursive: true }));
   const folder = folderWith({
     'course/course.json': '{}',
-    'course/source/a/a.ipynb': notebook(attack),
-    'course/submitted/ada/a.ipynb': notebook(attack),
+    'course/source/a/a.ipynb': notebook(formula),
+    'course/submitted/ada/a.ipynb': notebook(formula),
   });
   const files = { out: 'week [1].csv', totals: 'all/totals.csv', report: 'a.html', overrides: 'mine.csv' };
   writeFileSync(join(marks, files.overrides), 'student,assignment,points\n');
@@ -167,7 +167,7 @@ test('git ignores the grades that are written to any folder of the clone', { tag
 
 test('a course is created from several notebooks, unless two have the same name', async () => {
   const folder = folderWith(
-    Object.fromEntries(['a', 'b', 'c', 'old/a'].map((name) => [`${name}.ipynb`, notebook(attack)])),
+    Object.fromEntries(['a', 'b', 'c', 'old/a'].map((name) => [`${name}.ipynb`, notebook(formula)])),
   );
   const create = (course: string, other: string) =>
     called(['course', 'new', course, '--from', 'a.ipynb', '--from', other], folder);
@@ -226,14 +226,14 @@ const solution = quote(/^```typescript\n(.*?)^```/ms);
 
 const createCourse = (answer: string): string =>
   folderWith({
-    'course/course.json': '{ "points": { "bothAttack": 5 } }',
+    'course/course.json': '{ "points": { "allRecorded": 5 } }',
     'course/assignments/commit.ts': quote(/^```ts\n(.*?)^```/ms),
     'course/source/commit/commit.ipynb': notebook(
       "import '../../assignments/commit';",
       '**A.1 (4 points).** Write a participant.',
       answer,
-      '**4.1 (2 points).** There are 6 points in all.',
-      `${attack}\nconsole.log('A line after the check.');`,
+      '**1.2 (2 points).** There are 6 points in all.',
+      `${formula}\nconsole.log('A line after the check.');`,
     ),
   });
 
@@ -248,7 +248,7 @@ test('the two-phase commit example of docs/assignments.md is released, answered 
   );
   const released = readFileSync(join(folder, 'students', 'commit.ipynb'), 'utf8');
   expect(released).not.toMatch(/lost messages|node\.input|assignments\/commit/);
-  expect(released).toContain('**4.1 (5 points).** There are 9 points in all.');
+  expect(released).toContain('**1.2 (5 points).** There are 9 points in all.');
 
   const vote = (isYes: string) => `node.send(from, { type: ${isYes} ? 'Yes' : 'No' })`;
   const answers = {
@@ -259,7 +259,9 @@ test('the two-phase commit example of docs/assignments.md is released, answered 
   const submission = (student: string) => join(folder, 'course', 'submitted', student, 'renamed.ipynb');
   for (const [student, answer] of Object.entries(answers)) {
     mkdirSync(join(submission(student), '..'), { recursive: true });
-    const text = released.replace('return todo()', answer).replace('=> todo()', '=> (1 - loss) ** count');
+    const text = released
+      .replace('return todo()', answer)
+      .replace('=> todo()', '=> (1 - loss) ** (count * count - count)');
     writeFileSync(submission(student), text);
   }
 
@@ -279,7 +281,7 @@ test('the two-phase commit example of docs/assignments.md is released, answered 
   const grades = readFileSync(join(folder, 'course', 'results', 'grades.csv'), 'utf8');
   for (const row of [
     'careful,commit,A.1,4,4,right',
-    'careful,commit,4.1,5,5,right',
+    'careful,commit,1.2,5,5,right',
     'eager,commit,A.1,1,4,known mistake',
     'fitted,commit,A.1,1,4,wrong',
   ])

@@ -2,6 +2,8 @@
 import { cpSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
+import { CHECK_REMOVED } from '../../../src/assignments/retired/removed-checks.js';
+import { BY_HAND_NOTICE } from '../../../src/grading/runner/grade.js';
 import { folderWith } from '../../support/temp-folder.js';
 import { called, root } from '../run-cli.js';
 
@@ -17,15 +19,21 @@ async function resume(editJournal: (text: string) => string): Promise<string> {
   // The stored timestamps must not be in the future.
   vi.useFakeTimers({ now: new Date('2027-03-01'), toFake: ['Date'] });
   onTestFinished(() => void vi.useRealTimers());
-  expect(await called(['grade', course, '--workers', '1'])).toMatchObject({ code: 0, stderr: '' });
+  expect(await called(['grade', course, '--workers', '1'])).toMatchObject({
+    code: 0,
+    stderr: expect.not.stringContaining('unfinished'),
+  });
   expect(existsSync(journal)).toBe(false);
   return readFileSync(join(course, 'results', 'grades.csv'), 'utf8');
 }
 
 test('resuming a grading run that an earlier release (d3982ea) left unfinished recomputes the points that it had recorded', async () => {
-  const reworded = expected.replaceAll(
-    'This is yours to write: put your answer in the place of todo().',
-    'Replace todo() with your answer.',
-  );
+  // The check of 4.1 has been removed, and an unfinished run has no final grades.
+  const reworded = expected
+    .replaceAll(
+      'This is yours to write: put your answer in the place of todo().',
+      'Replace todo() with your answer.',
+    )
+    .replace(/(?<=,4\.1,).*(?=,\d+$)/gm, `,2,by hand,"${CHECK_REMOVED} ${BY_HAND_NOTICE}"`);
   expect(await resume((text) => text.replace('"points":2', '"points":1'))).toBe(reworded);
 });

@@ -2,7 +2,6 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { todo } from '../../../src/assignments/shared/feedback.js';
 import { check } from '../../../src/notebook/check-assignments.js';
 import { uploadFeedback, uploadWorksheet } from '../../grading/class/moodle-double.js';
 import { right } from '../../grading/correct-answers.js';
@@ -21,12 +20,13 @@ const notebook = (...cells: readonly string[]): string =>
     nbformat_minor: 5,
   });
 const stub = 'const f = (): number => todo();\ncheck.';
-const [attack, letter] = [right.bothAttack, right.acknowledge] as [string, string];
-const whole = notebook(attack, letter);
+const formula = right.allRecorded as string;
+const [plural, live] = [right.countMessages, right.liveIds] as [string, string];
+const whole = notebook(plural, live);
 const utf16 = (text: string) => Buffer.from(`\ufeff${text}`, 'utf16le');
 
 test('grade applies late penalties, and its report shows answers that differ only in variable names side by side', async () => {
-  const acceptor = right.acceptor as string;
+  const learner = right.decidedValue as string;
   const submission = (student: string) => `course/submitted/${student}/paxos/paxos.ipynb`;
   const folder = folderWith({
     'course/course.json': JSON.stringify({
@@ -34,16 +34,16 @@ test('grade applies late penalties, and its report shows answers that differ onl
       late: { freeDays: 1, lostPerDay: 0.25 },
       onTime: ['paxos'],
     }),
-    [submission('ada')]: notebook(acceptor),
+    [submission('ada')]: notebook(learner),
     'course/submitted/ada/paxos/timestamp.txt': '2021-02-01 11:00:00.000000 UTC',
-    [submission('bob')]: notebook(`// My own work.\n${acceptor.replaceAll('myAcceptor', 'mine')}`),
+    [submission('bob')]: notebook(`// My own work.\n${learner.replaceAll('acceptorsIn', 'mine')}`),
     'course/submitted/bob/paxos/timestamp.txt': '2021-02-04 10:59:59 UTC',
     // A wrong answer that the notebook shows as right needs manual grading.
-    [submission('zoe')]: notebook('check.acceptor(null as any);').replace(
+    [submission('zoe')]: notebook('check.decidedValue(null as any);').replace(
       '"outputs":[]',
-      '"outputs":[{"data":{"text/plain":["✓ right (assignment 6.2, 5 of 5 points). So it was."]}}]',
+      '"outputs":[{"data":{"text/plain":["✓ right (assignment 7.2, 4 of 4 points). So it was."]}}]',
     ),
-    [submission('eve')]: notebook(acceptor.replace('<= me.promised', '< me.promised + 1')),
+    [submission('eve')]: notebook(learner.replace('.size > nodes / 2', '.size * 2 > nodes')),
   });
   expect(await called(['grade', 'course', '--canvas', 'canvas.csv', '--workers', '1'], folder)).toMatchObject(
     { code: 0, stderr: expect.stringMatching(/canvas.csv leaves out .*: zoe\./) },
@@ -52,42 +52,40 @@ test('grade applies late penalties, and its report shows answers that differ onl
   expect(
     read('course/results/grades.csv'),
   ).toBe(`student,notebook,assignment,points,possible,verdict,mistake,days late
-ada,paxos,6.2,5,5,right,,0
-bob,paxos,6.2,2.5,5,right,,3
-eve,paxos,6.2,5,5,right,,0
-zoe,paxos,6.2,,5,by hand,"The saved notebook shows this answer as right, but the grader disagrees: Collect: The check needs a function that it can call as Collect(me, message, from), but got undefined. It will be graded by hand.",0
+ada,paxos,7.2,4,4,right,,0
+bob,paxos,7.2,2,4,right,,3
+eve,paxos,7.2,4,4,right,,0
+zoe,paxos,7.2,,4,by hand,"The saved notebook shows this answer as right, but the grader disagrees: The check needs a function that it can call as decidedValue(accepts, nodes), but got null. It will be graded by hand.",0
 `);
   expect(read('canvas.csv')).toBe(`Student,ID,SIS User ID,SIS Login ID,Section,paxos
-Points Possible,,,,,5
-ada,,,ada,,5
-bob,,,bob,,2.5
-eve,,,eve,,5
+Points Possible,,,,,4
+ada,,,ada,,4
+bob,,,bob,,2
+eve,,,eve,,4
 `);
-  expect(read('course/results/students/bob.html')).toContain('3 days late: 2.5 points after the penalty.');
+  expect(read('course/results/students/bob.html')).toContain('3 days late: 2 points after the penalty.');
   const report = read('course/results/class.html');
-  expect(report).toContain('Assignment 6.2, 2 students');
+  expect(report).toContain('Assignment 7.2, 2 students');
   expect(report.match(/<figcaption><strong>(\w+)/g)?.join()).toMatch(/ada.*bob/);
 });
 
 test('with per-student inputs, grade checks each answer against the inputs of the student who submitted it, and adds email addresses from the roster', async () => {
-  const stub = 'const folded = (): Bit[] => todo();\ncheck.folded(folded);';
+  const stub = 'const stops = (): number[] => todo();\ncheck.chain(stops);';
   const folder = folderWith({ 'generals.ipynb': notebook(stub) });
   const made = await called(['course', 'new', 'course', '--own-cases', '--from', 'generals.ipynb'], folder);
   expect(made).toMatchObject({ code: 0 });
   const handedOut = readFileSync(join(folder, 'course/source/generals/generals.ipynb'), 'utf8');
-  expect(handedOut).toContain("check.folded(folded, 'your name');");
+  expect(handedOut).toContain("check.chain(stops, 'your name');");
 
-  const majorities = check.folded(todo, 'Ada Lovelace').task?.given?.map((row) => {
-    const votes = `${row['from itself']}${row['from the three others']}`;
-    return votes.replaceAll(/[^1]/g, '').length > 2 ? 1 : 0;
-  });
-  const answer = handedOut.replace('todo()', JSON.stringify(majorities));
+  const candidates = Array.from({ length: 400 }, (_, i) => [i % 20, Math.floor(i / 20)] as const);
+  const stops = candidates.find((one) => check.chain(() => one, 'Ada Lovelace').verdict === 'right');
+  const answer = handedOut.replace('todo()', JSON.stringify(stops));
   const submissions = {
     'Ada Lovelace_17_assignsubmission_file': answer.replace('your name', 'Ada Lovelace'),
     bob: answer.replace('your name', 'Ada Lovelace'),
     eve: answer.replace('your name', 'eve'),
     // The answer to the common case.
-    zoe: notebook(right.folded as string),
+    zoe: notebook(right.chain as string),
   };
   for (const [student, text] of Object.entries(submissions)) {
     mkdirSync(join(folder, 'course/submitted', student));
@@ -105,11 +103,11 @@ test('with per-student inputs, grade checks each answer against the inputs of th
     ),
   });
   expect(readFileSync(join(folder, 'course/results/totals.csv'), 'utf8')).toBe(
-    'student,email,generals,total\nAda Lovelace,ada@example.org,1,1\nbob,,0,0\neve,,0,0\nzoe,,0,0\n',
+    'student,email,generals,total\nAda Lovelace,ada@example.org,3,3\nbob,,0,0\neve,,0,0\nzoe,,0,0\n',
   );
   const rows = readFileSync(join(folder, 'course/results/grades.csv'), 'utf8').trim().split('\n').slice(1);
   const points = rows.map((row) => row.split(',')).map(([student, , , points]) => `${student} ${points}`);
-  expect(points).toEqual(['Ada Lovelace 1', 'bob 0', 'eve 0', 'zoe 0']);
+  expect(points).toEqual(['Ada Lovelace 3', 'bob 0', 'eve 0', 'zoe 0']);
   writeFileSync(join(folder, 'course/course.json'), '{ "ownCases": "yes" }');
   const { stderr } = await called(['grade', 'course'], folder);
   expect(stderr).toContain("must be true or false, but is 'yes'");
@@ -118,31 +116,26 @@ test('with per-student inputs, grade checks each answer against the inputs of th
 test('grades a class with correct, partial, empty, broken and hostile submissions', async () => {
   useOwnGraders();
   const folder = folderWith({
-    'all/right/two-generals.ipynb': whole,
-    'all/half/two-generals.ipynb': notebook(letter, `${stub}bothAttack(f);`),
-    'all/deleted/two-generals.ipynb': notebook(attack),
-    'all/copied/two-generals.ipynb': notebook(
-      `${stub}bothAttack(f);`,
-      attack,
-      `${stub}bothAttack(f);`,
-      letter,
-    ),
-    'all/endless/two-generals.ipynb': notebook('check.bothAttack(() => { for (;;); });', letter),
-    'all/=1+1/two-generals.ipynb': notebook('check.bothAttack(() => "<b>=2</b>");', letter),
-    'all/lines/two-generals.ipynb': `\ufeff${whole.replaceAll('\\n', '\\r\\n')}`,
-    'all/old/two-generals.ipynb': JSON.stringify({
+    'all/right/primer.ipynb': whole,
+    'all/half/primer.ipynb': notebook(live, `${stub}countMessages(f);`),
+    'all/deleted/primer.ipynb': notebook(plural),
+    'all/copied/primer.ipynb': notebook(`${stub}countMessages(f);`, plural, `${stub}countMessages(f);`, live),
+    'all/endless/primer.ipynb': notebook('check.countMessages(() => { for (;;); });', live),
+    'all/=1+1/primer.ipynb': notebook('check.countMessages(() => "<b>=2</b>");', live),
+    'all/lines/primer.ipynb': `\ufeff${whole.replaceAll('\\n', '\\r\\n')}`,
+    'all/old/primer.ipynb': JSON.stringify({
       nbformat: 3,
       worksheets: [
-        { cells: [attack, letter].map((input) => ({ cell_type: 'code', input: input.split(/(?<=\n)/) })) },
+        { cells: [plural, live].map((input) => ({ cell_type: 'code', input: input.split(/(?<=\n)/) })) },
       ],
     }),
-    'all/empty/two-generals.ipynb': '',
-    'all/merged/two-generals.ipynb': `<<<<<<< HEAD\n${whole}`,
-    'all/notes/.ipynb_checkpoints/two-generals-checkpoint.ipynb': whole,
-    'all/notes/two-generals.ipynb': notebook('const x = 1;'),
+    'all/empty/primer.ipynb': '',
+    'all/merged/primer.ipynb': `<<<<<<< HEAD\n${whole}`,
+    'all/notes/.ipynb_checkpoints/primer-checkpoint.ipynb': whole,
+    'all/notes/primer.ipynb': notebook('const x = 1;'),
     // A cell from another notebook must not count twice, or be missing for the other students.
-    'all/renamed/my homework.ipynb': notebook(attack, letter, right.isQuorum as string, attack),
-    'elsewhere/two-generals.ipynb': whole,
+    'all/renamed/my homework.ipynb': notebook(plural, live, right.quorumSize as string, plural),
+    'elsewhere/primer.ipynb': whole,
   });
   symlinkSync(join(folder, 'elsewhere'), join(folder, 'all', 'linked'));
   writeFileSync(join(folder, 'all', 'old', 'second.ipynb'), utf16(whole));
@@ -160,7 +153,7 @@ test('grades a class with correct, partial, empty, broken and hostile submission
   const { code, stdout, stderr } = await called(['grade', 'all', ...files], folder);
   expect(code).toBe(0);
   expect(stderr.match(/^ {2}\S+(?=:)/gm)?.map((path) => path.trim())).toEqual(
-    ['empty', 'merged', 'notes'].map((student) => `${student}/two-generals.ipynb`),
+    ['empty', 'merged', 'notes'].map((student) => `${student}/primer.ipynb`),
   );
   expect(stdout).toMatch(/^grades\.csv: \d+ grades for 13 students\n$/);
 
@@ -169,36 +162,36 @@ test('grades a class with correct, partial, empty, broken and hostile submission
     .trim()
     .split('\n')
     .map((row) => row.split(',').slice(0, 6).join(' '));
-  const graded = (student: string, first: string, second: string, third = '0 5 missing') =>
-    [first, second, third].map((grade, i) => `${student} 04-two-generals 4.${i + 1} ${grade}`);
+  const graded = (student: string, first: string, second: string, others = '0 1 missing') =>
+    [first, second, others, others, others].map((grade, i) => `${student} 00-start-here 0.${i + 1} ${grade}`);
   // The teacher decides about a file that could not be graded, so it has no points.
   const open = (student: string, verdict: string) =>
-    graded(student, ` 2 ${verdict}`, ` 3 ${verdict}`, ` 5 ${verdict}`);
+    graded(student, ` 1 ${verdict}`, ` 1 ${verdict}`, ` 1 ${verdict}`);
   expect(rows).toEqual([
     'student notebook assignment points possible verdict',
-    ...graded("'=1+1", '0 2 wrong shape', '3 3 right'),
-    ...graded('copied', '2 2 right', '3 3 right'),
-    ...graded('deleted', '2 2 right', '0 3 missing'),
+    ...graded("'=1+1", '0 1 wrong', '1 1 right'),
+    ...graded('copied', '1 1 right', '1 1 right'),
+    ...graded('deleted', '1 1 right', '0 1 missing'),
     ...open('empty', 'unreadable'),
-    ...graded('endless', '0 2 stopped', '3 3 right'),
-    ...graded('half', '0 2 not started', '3 3 right'),
-    ...graded('lines', '2 2 right', '3 3 right'),
-    ...graded('linked', '2 2 right', '3 3 right'),
+    ...graded('endless', '0 1 stopped', '1 1 right'),
+    ...graded('half', '0 1 not started', '1 1 right'),
+    ...graded('lines', '1 1 right', '1 1 right'),
+    ...graded('linked', '1 1 right', '1 1 right'),
     ...open('merged', 'unreadable'),
     ...open('notes', 'missing'),
-    ...graded('old', '2 2 right', '3 3 right'),
-    ...graded('renamed', '2 2 right', '3 3 right'),
-    'renamed 06-paxos-algorithm 6.1 2 2 right',
-    ...graded('right', '2 2 right', '3 3 right'),
+    ...graded('old', '1 1 right', '1 1 right'),
+    ...graded('renamed', '1 1 right', '1 1 right'),
+    'renamed 09c-byzantine-without-clocks 9c.1 2 2 right',
+    ...graded('right', '1 1 right', '1 1 right'),
   ]);
   expect(read('totals.csv').split('\n')[0]).toBe(
-    'student,04-two-generals,06-paxos-algorithm,total,awaiting the teacher',
+    'student,00-start-here,09c-byzantine-without-clocks,total,awaiting the teacher',
   );
-  expect(read('totals.csv')).toContain('\nold,5,0,5,\n');
+  expect(read('totals.csv')).toContain('\nold,2,0,2,\n');
   expect(read('class.html')).toContain('conflict markers (&lt;&lt;&lt;&lt;&lt;&lt;&lt;)');
-  expect(read('class.html')).toMatch(/Stopped answers.*04-two-generals: 4\.1.*endless/s);
+  expect(read('class.html')).toMatch(/Stopped answers.*00-start-here: 0\.1.*endless/s);
   expect(read('class.html')).not.toContain('<b>');
-  expect(read('pages/half.html')).toContain('3 of 10 points.');
+  expect(read('pages/half.html')).toContain('1 of 5 points.');
   expect(read('pages/=1+1.html')).not.toContain('<b>');
 });
 
@@ -261,15 +254,15 @@ test('the totals for Moodle come with the condition for importing them, while an
   const folder = folderWith({
     'course.json': '{ "students": "class.csv" }',
     'class.csv': 'Name,Email\nada,ada@example.org\nbob,bob@example.org\n',
-    'source/a/a.ipynb': notebook(attack),
-    'submitted/ada/a.ipynb': notebook(attack),
+    'source/a/a.ipynb': notebook(formula),
+    'submitted/ada/a.ipynb': notebook(formula),
   });
   expect((await called(['grade', '.'], folder)).stderr).toMatch(/Do not import .*totals.csv yet/);
   expect((await called(['grade', '.', '--notebook', 'a'], folder)).stderr).not.toContain('Import');
 });
 
 test("course new writes the computer's time zone, and says so", async () => {
-  const folder = folderWith({ 'a.ipynb': notebook(`${stub}bothAttack(f);`) });
+  const folder = folderWith({ 'a.ipynb': notebook(`${stub}allRecorded(f);`) });
   const env = { TZ: 'America/New_York' };
   const { stdout } = await quorumlab(['course', 'new', 'course', '--from', 'a.ipynb'], { cwd: folder, env });
   expect(stdout).toContain('America/New_York');
@@ -316,9 +309,9 @@ Participant 2,Bo,No submission,${bo},2.00,-,-
 `;
   const folder = folderWith({
     'course.json': '{"students":"sheet.csv"}',
-    'source/hw.ipynb': notebook('check.bothAttack(f);'),
-    'submitted/Ann/hw.ipynb': notebook('check.bothAttack(() => 7);'),
-    'submitted/Bo/hw.ipynb': notebook('check.bothAttack(() => 7);'),
+    'source/hw.ipynb': notebook('check.allRecorded(f);'),
+    'submitted/Ann/hw.ipynb': notebook('check.allRecorded(() => 7);'),
+    'submitted/Bo/hw.ipynb': notebook('check.allRecorded(() => 7);'),
   });
   const grade = async (worksheet: string, ...flags: string[]): Promise<void> => {
     writeFileSync(join(folder, 'sheet.csv'), worksheet);
@@ -329,7 +322,7 @@ Participant 2,Bo,No submission,${bo},2.00,-,-
   await grade(formatWorksheet('0.00', ''), '--moodle', 'filled.csv');
   writeFileSync(
     join(folder, 'overrides.csv'),
-    'student,assignment,points\nAnn,bothAttack,1\nBo,bothAttack,1\n',
+    'student,assignment,points\nAnn,allRecorded,1\nBo,allRecorded,1\n',
   );
   await grade(formatWorksheet('0.00', '0.00'), '--moodle', 'filled.csv');
   const rows = readFileSync(join(folder, 'filled.csv'), 'utf8').trim().split('\n').slice(1);
@@ -337,7 +330,7 @@ Participant 2,Bo,No submission,${bo},2.00,-,-
 });
 
 test("a renamed student's old page is deleted, and any other file in the folder stays", async () => {
-  const answer = notebook('check.bothAttack(() => 7);');
+  const answer = notebook('check.allRecorded(() => 7);');
   const folder = folderWith({
     'a/hopper/hw.ipynb': answer,
     'b/eve/hw.ipynb': answer,
@@ -367,7 +360,7 @@ test.each([
 test('a part of a course is refused, with the command that applies its overrides', async () => {
   const folder = folderWith({
     'course/course.json': '{}',
-    'course/overrides.csv': 'student,assignment,points\nAda,4.1,1\n',
+    'course/overrides.csv': 'student,assignment,points\nAda,countMessages,0.5\n',
     'course/submitted/week1/Ada_12_assignsubmission_file/a.ipynb': whole,
   });
   const { code, stderr } = await called(['grade', 'course/submitted/week1'], folder);
@@ -376,7 +369,7 @@ test('a part of a course is refused, with the command that applies its overrides
   const named = /quorumlab grade ["']?(.*course)/.exec(stderr)?.[1] ?? '';
   await called(['grade', named, '--workers', '1'], folder);
   expect(readFileSync(join(folder, 'course/results/grades.csv'), 'utf8')).toContain(
-    ',4.1,1,2,set by teacher',
+    ',0.1,0.5,1,set by teacher',
   );
 });
 
@@ -396,38 +389,38 @@ test('students with the same name are graded on the same per-student inputs', as
 test("cached grades are reused until an assignment's points change", async () => {
   const folder = folderWith({
     'course.json': '{}',
-    'source/a/a.ipynb': notebook(attack),
-    'submitted/ada/a.ipynb': notebook(attack),
+    'source/a/a.ipynb': notebook(formula),
+    'submitted/ada/a.ipynb': notebook(formula),
   });
   const grade = async () => {
     // The final grade would otherwise stay, whatever the cache says.
     await called(['grade', '.', '--regrade'], folder);
     return readFileSync(join(folder, 'results/grades.csv'), 'utf8');
   };
-  expect(await grade()).toContain('ada,a,4.1,2,2,right');
+  expect(await grade()).toContain('ada,a,1.1,2,2,right');
   const cache = join(folder, 'results/.grades.csv.cache');
   const marked = readFileSync(cache, 'utf8').replace('"points":2', '"points":1');
   const resume = () => {
     writeFileSync(join(folder, 'results/grades.csv.unfinished'), `${marked}{"key":"cut`);
     return grade();
   };
-  expect(await resume()).toContain('ada,a,4.1,1,2,right');
-  writeFileSync(join(folder, 'course.json'), '{ "points": { "4.1": 3 } }');
-  expect(await resume()).toContain('ada,a,4.1,3,3,right');
+  expect(await resume()).toContain('ada,a,1.1,1,2,right');
+  writeFileSync(join(folder, 'course.json'), '{ "points": { "1.1": 3 } }');
+  expect(await resume()).toContain('ada,a,1.1,3,3,right');
 
   // Points that were changed for nbgrader count here too.
   writeFileSync(join(folder, 'course.json'), '{}');
   writeFileSync(
     join(folder, 'source/a/a.ipynb'),
-    notebook(attack).replace('"metadata":{}', '"metadata":{"nbgrader":{"points":6}}'),
+    notebook(formula).replace('"metadata":{}', '"metadata":{"nbgrader":{"points":6}}'),
   );
-  expect(await grade()).toContain('ada,a,4.1,6,6,right');
+  expect(await grade()).toContain('ada,a,1.1,6,6,right');
 });
 
 test('a killed grading run resumes and produces identical output', async () => {
   const count = chooseByTier({ ci: 6, release: 12 });
   const students = Object.fromEntries(
-    Array.from({ length: count }, (_, i) => [`all/student ${i}/a.ipynb`, notebook(`// ${i}\n${attack}`)]),
+    Array.from({ length: count }, (_, i) => [`all/student ${i}/a.ipynb`, notebook(`// ${i}\n${formula}`)]),
   );
   // The run kills itself, because on a busy machine it could finish before this process looked at its journal.
   const killer = `import { existsSync, readFileSync } from 'node:fs';
@@ -470,17 +463,17 @@ test.each([
 
 test('a saved answer keeps its points beside an experiment that is refused, or goes to the teacher if that is above its check', async () => {
   const refused = 'sweep(() => paxosRound(), { trials: 5 }, { workers: 1, until: 0 });';
-  const saved = '"outputs":[{"data":{"text/plain":["✓ right (assignment 6.2, 5 of 5 points). So it was."]}}]';
+  const saved = '"outputs":[{"data":{"text/plain":["✓ right (assignment 7.2, 4 of 4 points). So it was."]}}]';
   const folder = folderWith({
     'course/course.json': '{}',
-    'course/submitted/ada/paxos/paxos.ipynb': notebook(refused, `${right.acceptor}\n${refused}`),
-    'course/submitted/bob/paxos/paxos.ipynb': notebook(`${refused}\n${right.acceptor}`).replace(
+    'course/submitted/ada/paxos/paxos.ipynb': notebook(refused, `${right.decidedValue}\n${refused}`),
+    'course/submitted/bob/paxos/paxos.ipynb': notebook(`${refused}\n${right.decidedValue}`).replace(
       '"outputs":[]',
       saved,
     ),
   });
   await called(['grade', 'course', '--workers', '1'], folder);
   const grades = readFileSync(join(folder, 'course/results/grades.csv'), 'utf8');
-  expect(grades).toMatch(/ada,.*,6\.2,5,5,right/);
-  expect(grades).toMatch(/bob,.*,6\.2,,5,by hand,.*third argument/);
+  expect(grades).toMatch(/ada,.*,7\.2,4,4,right/);
+  expect(grades).toMatch(/bob,.*,7\.2,,4,by hand,.*third argument/);
 });

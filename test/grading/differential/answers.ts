@@ -1,27 +1,18 @@
 import { right } from '../correct-answers.js';
 
-/** The first cell of every generated notebook. It stands in for the types and helpers of the workbook's notebooks. */
+/** The first cell of every generated notebook. */
 export const HEADER = `import { Accept, always, broadcast, cancelTimer, check, decide, Last, lying } from 'quorumlab';
 import { inRounds, machine, role, send, setTimer, traitorProbability } from 'quorumlab';
-import type { AnyRole, Bit, End, Self } from 'quorumlab';
-${'Branch Letter Side CutRole Awaited General Told Acceptor Learner Heartbeat'.replace(/\w+/g, 'type $& = any;')}
-const fewEnough = (nodes: number, probability: number) =>
-  Number(traitorProbability.exact({ nodes, probability, protocol: 'oral-messages' })['within-threshold']);`;
+import type { AnyRole, Bit, End, Self } from 'quorumlab';`;
 
 /** The answers that the hints lead to, where those in `right` take another way. */
 const hinted: { readonly [check: string]: string } = {
-  nodesFor:
-    'check.nodesFor((p: number, r: number) => { let n = 2; while (fewEnough(n, p) < r) n++; return n; });',
   allRecorded: `check.allRecorded((nodes: number, loss: number) =>
     Array.from({ length: nodes * (nodes - 1) }, () => 1 - loss).reduce((a, b) => a * b, 1));`,
-  bothAttack: `check.bothAttack((messages: number, loss: number) => {
-    let all = 1; for (let i = 0; i < messages; i++) all *= 1 - loss; return all; });`,
   oneValue: `check.oneValue(always('one value', ({ nodes }: End) =>
     new Set(nodes.map(({ decided }) => decided).filter((one) => one !== undefined)).size <= 1));`,
   steadyMessages:
     'check.steadyMessages((nodes: number, entries: number) => (5 + 3 * (entries - 1)) * (nodes - 1));',
-  wronglySuspected:
-    'check.wronglySuspected((timeout: number, loss: number) => loss + (1 - loss) * Math.exp(-timeout));',
 };
 
 /** For each check, a replacement that makes its answer in `right` wrong. */
@@ -47,33 +38,14 @@ const mistakes: { readonly [check: string]: readonly [from: string, to: string] 
   readTimeout: ['??', '||'],
   rollCall: ['nodes - 1', 'nodes'],
   allRecorded: ['(nodes - 1)', 'nodes'],
-  markerRule: ['node !== from', 'node !== id'],
-  cutRole: ["'in channel' : 'orphan'", "'orphan' : 'in channel'"],
   recordedSnapshot: ['[5, 3]', '[5]'],
-  lastClocks: ['[4, 4, 3]', '[4, 4, 1]'],
-  recoveryLines: ['[4, 3, 2]', '[5, 3, 2]'],
   afterAsking: [": 'wait'", ": 'abort'"],
   arrivalOrder: ["'B reads', 'A writes'", "'A writes', 'B reads'"],
   linearizations: ["'dcbae'", "'none'"],
-  onTimeout: ["'wait'", "'commit'"],
-  ringMessages: ['let way = 1', 'let way = 0'],
-  accepts: ['>=', '>'],
-  allAgree: ['** 2', '** 3'],
-  nonTrivial: ['=== 2', '>= 1'],
   candidate: [", setTimer('again', 3)", ''],
-  bothAttack: ['** messages', '** (messages + 1)'],
-  acknowledge: ["  send(from, { type: 'Acknowledge' }),", ''],
   plan: ['send(1, go), send(1, go), send(1, go),', ''],
-  mayStop: ['Math.ceil(nodes / 2) - 1', 'Math.floor(nodes / 2)'],
-  neverArrives: ['(1 - loss) * ', ''],
-  proposal: ['b!.attempt - a!.attempt', 'a!.attempt - b!.attempt'],
   mustPropose: ["'wait'", "'cocoa'"],
   breakTwoReports: ['B, C, E', 'A, C, E'],
-  isQuorum: ['> nodes', '>= nodes'],
-  acceptor: ['round < me.promised', 'round < 0'],
-  harmsFrom: ['(nodes + 1)', 'nodes'],
-  roundsFor: ['ceil', 'floor'],
-  repairAcceptor: ['round < me.promised', 'round <= me.promised'],
   breakSingleCounter: ['B, A -> leader 3', 'A, B -> leader 3'],
   oneValue: ['<= 1', '<= 2'],
   decidedValue: ['> nodes / 2', '>= nodes / 2'],
@@ -81,16 +53,10 @@ const mistakes: { readonly [check: string]: readonly [from: string, to: string] 
   stillDuelling: ['(rounds - 1)', 'rounds'],
   nextRound: ['<= newest', '< newest'],
   steadyMessages: ['+ 2', '+ 3'],
-  wronglySuspected: ['(1 - loss) * ', ''],
   takeOver: ["'f'", "'e'"],
   valencesOf: ["'0-valent'", "'bivalent'"],
   roundOutcomes: ['proposers > f', 'proposers >= f'],
   chain: ['[1, 5]', '[3, 3]'],
-  learning: ['me.timeout + 1', 'me.timeout'],
-  folded: ['[0, 1, 0, 1]', '[1, 1, 0, 1]'],
-  orderVote: ['0) > (', '0) >= ('],
-  breakThree: ['1 - bit', 'bit'],
-  nodesFor: ['(nodes - 1) / 3', 'nodes / 3'],
 };
 
 export interface Answer {

@@ -17,9 +17,7 @@ const LONG_RUN = Number(process.env.QUORUMLAB_TEST_NOTEBOOKS ?? 0);
 /** The release tier has a notebook for each rewrite. */
 const NOTEBOOKS = LONG_RUN || chooseByTier({ ci: 8, release: Object.keys(REWRITES).length });
 /** The checks that search state spaces take most of the time. */
-const answers = LONG_RUN
-  ? ANSWERS
-  : ANSWERS.filter(({ check }) => !/oneValue|candidate|markerRule/.test(check));
+const answers = LONG_RUN ? ANSWERS : ANSWERS.filter(({ check }) => !/oneValue|candidate/.test(check));
 
 const NOTEBOOKS_PER_KERNEL = 32;
 

@@ -47,18 +47,6 @@ function* listSafeActions(): Iterable<Example> {
     yield [[replies.split(',')], possible.length === 1 ? possible[0] : 'wait'];
 }
 
-/** Computes in exact sixteenths. Of the ties, only those at one half are free of rounding errors in every design. */
-function* listRoundsNeeded(): Iterable<Example> {
-  for (let success = 1n; success < 16n; success++)
-    for (let target = 1n; target < 16n; target++) {
-      const surplus = (rounds: bigint) => (16n - target) * 16n ** rounds - 16n * (16n - success) ** rounds;
-      let rounds = 1n;
-      while (surplus(rounds) < 0n) rounds++;
-      if (surplus(rounds) > 0n || success === 8n)
-        yield [[Number(success) / 16, Number(target) / 16], Number(rounds)];
-    }
-}
-
 function* listChosenValues(): Iterable<Example> {
   for (const nodes of listIntegers(1, 5))
     for (const values of [
@@ -200,19 +188,6 @@ export const subjects: Subject[] = [
       }`,
     },
     oracle: judgeBy(listSafeActions),
-  },
-  {
-    id: 'roundsFor',
-    designs: {
-      logarithms:
-        'const answer = (success, target) => Math.ceil(Math.log(1 - target) / Math.log(1 - success));',
-      loop: `function answer(success, target) {
-        let rounds = 0;
-        for (let failure = 1; 1 - failure < target; failure *= 1 - success) rounds += 1;
-        return rounds;
-      }`,
-    },
-    oracle: judgeBy(listRoundsNeeded),
   },
   {
     id: 'oneValue',
