@@ -89,7 +89,7 @@ export function planScripts(
   try {
     return prepareScripts({
       ...line,
-      rates: listCastRates(line),
+      mainRates: listCastRates(line),
       traitors,
       casts,
       attacks,

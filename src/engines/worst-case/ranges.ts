@@ -38,8 +38,7 @@ import type { Line } from './line.js';
 import { runRoundSearch, toScenario, withProperties } from './lossless-search.js';
 import { CachedTrials } from './scripts/cached-trials.js';
 import { collectWords } from './scripts/collect-words.js';
-import { toScript } from './scripts/drafts.js';
-import type { Draft } from './scripts/runs.js';
+import { type Draft, toScript } from './scripts/draft.js';
 
 /** The events that the random plans and the scripts get by default. `limits.steps` raises both in proportion. */
 const EVENTS = { plans: 10_000, scripts: 60_000 };
@@ -186,10 +185,10 @@ class RangeSearch {
     const best = new Map<object, { readonly draft: Draft; readonly score: number }>();
     const propose = (parent: Draft | undefined): Draft => {
       const chance = random.fraction();
-      if (parent === undefined || chance < REDRAW.whole) return writer.draw();
-      return chance < REDRAW.whole + REDRAW.part ? writer.draw(parent) : writer.vary(parent);
+      if (parent === undefined || chance < REDRAW.whole) return writer.drawSplit();
+      return chance < REDRAW.whole + REDRAW.part ? writer.drawSplit(parent) : writer.vary(parent);
     };
-    const splits = writer.listSteadySplits(0);
+    const splits = writer.listClassicSplits(0);
     for (let turn = 0; this.events < limit; turn++) {
       const draft = splits[turn] ?? propose(best.get(goals[turn % goals.length] as object)?.draft);
       const values = this.runTrial(omitEmptyScript(toScript(draft)));

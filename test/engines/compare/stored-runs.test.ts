@@ -125,30 +125,36 @@ test.each<[string, System]>([
   const random = new Random(SEED, 0);
   const cached = new CachedTrials(new Arena(createProblem(lossless, 1), new Pacer()));
   const problem = { lossless, traitors: 1, mayLie: true, attacks: [], warn() {} };
-  const { writer, recite } = collectWords(problem, cached, random);
+  const { writer, recordAttacks } = collectWords(problem, cached, random);
   const { vocabulary } = writer;
   writer.mayLie = true;
-  const planned = drain(recite(10));
+  const planned = drain(recordAttacks(10));
   const showsStates = !lossless.criterion.properties.every(judgesOutcomes);
   const options = { until: Infinity, hasOddLies: true, showsStates };
   const model = new Lockstep(cached.arena, vocabulary, options, random);
   const [replayed, fresh] = [new StoredRuns(model, 1), new StoredRuns(model, 1)];
-  const { starts } = vocabulary;
-  const whole = new WholeRuns({ getCache: () => cached, knownSteps: undefined, starts, steps: 1, share: 1 });
-  const drawn = Array.from({ length: chooseByTier({ ci: 10, release: 50 }) }, () => writer.draw());
+  const { roundStarts } = vocabulary;
+  const whole = new WholeRuns({
+    getCache: () => cached,
+    knownSteps: undefined,
+    roundStarts,
+    stepsPerRate: 1,
+    budgetFactor: 1,
+  });
+  const drawn = Array.from({ length: chooseByTier({ ci: 10, release: 50 }) }, () => writer.drawSplit());
 
   for (const [seed, start] of [...planned, ...drawn].entries()) {
-    const countHarm = (runs: StoredRuns | WholeRuns, draft = replayed.draft) => {
-      const { harmless, unsafe } = runs.load(draft, lossy, TRIALS, seed);
+    const countHarm = (runs: StoredRuns | WholeRuns, draft = replayed.current) => {
+      const { harmless, unsafe } = runs.evaluate(draft, lossy, TRIALS, seed);
       return { harmless, unsafe };
     };
     let harm = countHarm(replayed, start);
     for (let change = 0; change < 10; change++) {
-      const variant = writer.vary(replayed.draft);
+      const variant = writer.vary(replayed.current);
       const expected = countHarm(whole, variant);
       expect(countHarm(fresh, variant)).toEqual(expected);
-      replayed.attempt(variant);
-      const isKept = replayed.draft === variant;
+      replayed.tryChange(variant);
+      const isKept = replayed.current === variant;
       if (expected.harmless > harm.harmless) expect(isKept).toBe(false);
       if (isKept) harm = expected;
       meet(isKept ? 'kept' : 'refused');
@@ -169,8 +175,13 @@ test('states that differ only in votes that are never read again share their ent
     const { writer } = collectWords(problem, cached, random);
     const options = { until: Infinity, hasOddLies: false, showsStates };
     const model = new Lockstep(cached.arena, writer.vocabulary, options, random);
-    new StoredRuns(model, 1).load(writer.follow({ traitors: [4], inputs: [1, 1, 0, 1, 0] }), lossy, 500, 0);
-    return model.table.size;
+    new StoredRuns(model, 1).evaluate(
+      writer.createDraft({ traitors: [4], inputs: [1, 1, 0, 1, 0] }),
+      lossy,
+      500,
+      0,
+    );
+    return model.transitions.size;
   });
   expect(forgetting).toBeLessThan(remembering! / 2);
 });

@@ -1,374 +1,453 @@
 /*
- * Keeps every round of some trials of one script. A changed script is replayed from the first round in which it makes a node's state
- * differ, and only until the states are the same again. The losses depend on the trial, the round and the sender, so both scripts meet
- * the same ones.
+ * Scores scripts of lies incrementally. The search makes many small changes to a *draft*, which is a script in editable form (`draft.ts`),
+ * and must know whether each does more harm over many *trials*, which are runs with different lost messages. So this class stores every
+ * node's state in every round of the current draft's trials, and replays only what a change affects. Both drafts meet the same losses.
+ *
+ * It runs on the model of `lockstep.ts`, where a state is an id, an inbox is a *key* that sums the hashes of its messages, and a node's
+ * round is the look-up (state, key) → next state.
+ *
+ * For example, let four nodes vote in each of three rounds, and adopt 1 if they count three 1s, and otherwise 0. A change makes the traitor
+ * send node 0 a vote for 1 in round 0, where it was silent.
+ *
+ * - In a trial where node 0 counts one loyal 1, it adopts 0 as before. One look-up shows that, and the trial is not replayed.
+ * - In a trial where it counts two, it now adopts 1, so the trial is replayed from round 0. If the other nodes hold 0, all adopt 0 again in
+ *   round 1. The states then equal the stored ones, so the replay stops, and the old verdict stands.
+ * - Only a trial whose states differ to the end is judged again.
+ *
+ * The loops over trials, rounds and nodes take most of the search's time, so they work on flat typed arrays and allocate nothing. `| 0`
+ * makes a sum of hashes overflow like a 32-bit integer.
  */
-import type { NodeEnd } from '../../../model/system.js';
-import { mix, PairTable } from '../../../util/algorithms/pair-table.js';
 import { specifications } from '../../built-ins/specification.js';
-import { markStoppedNodes } from '../../faults/faulty-nodes.js';
-import { judgeEnd } from '../../question/criterion.js';
 import { isUserError } from '../../shrink/goals.js';
 import type { Setup } from '../../trials/set-up.js';
 import { type Harm, scoreHarm } from '../harm.js';
-import type { Lockstep, NodeState, Timed } from './lockstep.js';
+import { type Draft, hasLies, locateWord } from './draft.js';
+import { type KeyTerms, type Lockstep, NO_STATE } from './lockstep.js';
+import type { NodeState, ScheduledEvent } from './round-stepper.js';
 import {
-  type Draft,
   type Effort,
   getFirstDraw,
   getNextDraw,
-  hasLies,
-  isClearRise,
+  isClearlyMilder,
+  isLost,
   MOST_TRIALS,
-  type Runs,
+  type Scorer,
   toThreshold,
-} from './runs.js';
+} from './scorer.js';
+import {
+  isSuccess,
+  isUnsafe,
+  NO_VERDICT,
+  type PreparedCast,
+  prepareCast,
+  VERDICT_LIMIT,
+  type Verdict,
+  VerdictCache,
+} from './verdict-cache.js';
 import type { Word } from './vocabulary.js';
 
-/** The bits of a verdict. The first keeps it positive. */
-const [JUDGED, SUCCESS, UNSAFE] = [1, 2, 4];
-
-/** Costs in look-ups: of a change, a missing entry, a call of a handler, a verdict, and the unit of `work`. */
-const COSTS = { change: 50, entry: 100, handler: 150, verdict: 300, trial: 1_000 };
+/** What things cost, in look-ups. `trial` is one simulated trial, which is the unit of `work`. */
+const COSTS = { change: 50, newTransition: 100, handlerCall: 150, newVerdict: 300, trial: 1_000 };
 
 /**
- * The `work` for all turns of a line, with the default number of `plans`: so much for each link and round, within bounds. A user's
- * protocol gets more, since the search was not tried on it.
+ * The budget, in `work`, with the default of the option `plans`: so much for each pair of nodes and each round, within bounds. A user's
+ * protocol gets more, since the search was not tuned on it.
  */
 const BUDGET = { perLink: 45, least: { builtIn: 10_000, own: 24_000 }, most: 40_000 };
 
 /** That budget is for up to this many loss rates. With more, it grows in proportion, by at most this factor. */
-const WIDTH = { rates: 4, most: 2 };
+const BUDGET_GROWTH = { rates: 4, most: 2 };
 
-/** Once missing entries take more than this share of the work, fewer scripts get fewer trials. */
+/** Once new transitions take more than this share of the work, the search tries fewer drafts on fewer trials. */
 const MOST_LEARNING = 0.7;
 
-/** Runs are judged by the tally of their decisions once this many have confirmed that the tally settles the verdict. */
-const CONFIRMATIONS = 300;
+/** In `firstRounds`, it marks a trial that the change does not affect. */
+const UNAFFECTED = -1;
 
-/** Indexed by `(trial * (rounds + 1) + round) * nodes + node`. The keys are without the lies. */
-class Rows {
+/** How the replay of a draft's trials has ended. */
+type ReplayEnding = 'at least as harmful' | 'milder' | 'handler threw';
+
+/**
+ * The trials of one draft. A *slot* is a node in a round, and has the number `round * nodes + node`. Each trial has a row of slots for each
+ * round, and one more for the last states. So with four nodes and two rounds, `states` is laid out like this:
+ *
+ *   trial   0                             1
+ *   round   0        1        end         0            1            end
+ *   cell    0 1 2 3  4 5 6 7  8 9 10 11   12 13 14 15  16 17 18 19  20 21 22 23
+ *
+ * A *cell* is `trial * slots + slot`, and the same node's cell in the next round is `cell + nodes`. The traitors' cells mean nothing.
+ */
+class TrialTable {
+  /** By cell, the id of the node's state at the start of the round. */
   readonly states: Int32Array;
-  readonly keys: Int32Array;
-  readonly verdicts: Uint8Array;
-  /** By round and receiver, the part of the key that the lies make. */
-  readonly lies: Int32Array;
-  draft!: Draft;
+  /** By cell, the part of the node's key that comes from loyal nodes. */
+  readonly loyalKeys: Int32Array;
+  /** By slot, the part that comes from the traitors. Lies are never lost, so it is the same in all trials. */
+  readonly lieKeys: Int32Array;
+  /** By trial, whether it has succeeded, and whether it has violated safety. */
+  readonly verdicts = new Uint8Array(MOST_TRIALS);
+  /** Null while the table is empty. */
+  draft: Draft | null = null;
 
-  constructor(trials: number, size: number) {
-    [this.states, this.keys] = [new Int32Array(trials * size), new Int32Array(trials * size)];
-    [this.verdicts, this.lies] = [new Uint8Array(trials), new Int32Array(size)];
+  constructor(slots: number) {
+    this.states = new Int32Array(MOST_TRIALS * slots);
+    this.loyalKeys = new Int32Array(MOST_TRIALS * slots);
+    this.lieKeys = new Int32Array(slots);
+  }
+
+  /** Leaves trials in which nobody sends anything. A first draft is then computed like any change, as its difference from those. */
+  clear(trials: number): void {
+    const cells = trials * this.lieKeys.length;
+    this.states.fill(NO_STATE, 0, cells);
+    this.loyalKeys.fill(0, 0, cells);
+    this.lieKeys.fill(0);
+    this.verdicts.fill(NO_VERDICT, 0, trials);
+    this.draft = null;
   }
 }
 
-export class StoredRuns implements Runs {
+/** The search wants either the fewest successes, or with `seeksHarm`, the most unsafe trials. */
+const isHarmless = (verdict: Verdict, { seeksHarm }: Setup): boolean =>
+  seeksHarm ? !isUnsafe(verdict) : isSuccess(verdict);
+
+/** Returns the score of one trial for each verdict. A lower score means more harm. */
+const scoreVerdicts = (setup: Setup): number[] =>
+  Array.from({ length: VERDICT_LIMIT }, (_, verdict) =>
+    scoreHarm({ harmless: Number(isHarmless(verdict, setup)), unsafe: Number(isUnsafe(verdict)) }),
+  );
+
+/** `Scorer` documents the public members. `evaluate` and `tryChange` also throw `OutOfStep` if the protocol does not fit the model. */
+export class StoredRuns implements Scorer {
   readonly isCheap = true;
   readonly model: Lockstep;
-  witness: Draft | null = null;
-  /** Whether a property has read more of a node than its decisions. */
-  private readsStates = false;
-  private lookUps = 0;
-  /** The cost of the missing entries, with their handlers. */
-  private learning = 0;
-  private readonly share: number;
+  unsafeDraft: Draft | null = null;
+  private readonly budgetFactor: number;
   private readonly nodes: number;
-  private readonly size: number;
-  private readonly kept: Rows;
-  private readonly tried: Rows;
-  /** For each trial, the rounds between which `tried` differs from `kept`. */
-  private readonly spans: Int32Array;
-  private readonly verdicts = new PairTable();
-  /** Verdicts by how many nodes have each input and each decision. */
-  private readonly tallies = new PairTable();
-  private doubts = CONFIRMATIONS;
-  /** Of the script that is tried: its loyal nodes, their first states, and hashes of those and of the inputs. */
-  private loyal: number[] = [];
-  private starts: number[] = [];
-  private castHash = 0;
-  private inputTally = 0;
+  /** The number of slots in a trial. */
+  private readonly slots: number;
+  private readonly verdictCache: VerdictCache;
+
+  /** The trials of the current draft. */
+  private readonly stored: TrialTable;
+  /** Those of the draft that is being tried. A trial has valid rows only from `firstRounds[trial]` to just before `endRounds[trial]`. */
+  private readonly replayed: TrialTable;
+  private readonly firstRounds = new Int32Array(MOST_TRIALS);
+  private readonly endRounds = new Int32Array(MOST_TRIALS);
+  /** The *cast* of the draft that is being tried: its traitors and inputs. */
+  private prepared!: PreparedCast;
+
+  // `evaluate` sets these, and they hold for all changes that follow.
+  /** The system at one loss rate, with its properties. */
   private setup!: Setup;
   private trials = 0;
   private seed = 0;
-  private threshold = 0;
-  /** By verdict. Lower is more harmful. */
-  private scores: readonly number[] = [];
+  private lossThreshold = 0;
+  private scoreByVerdict: readonly number[] = [];
 
-  /** @param share multiplies the budget */
-  constructor(model: Lockstep, share: number) {
+  // The costs so far, in look-ups: of replaying, and of computing the transitions that the model lacked.
+  private replayCost = 0;
+  private learningCost = 0;
+
+  constructor(model: Lockstep, budgetFactor: number) {
     this.model = model;
-    this.share = share;
+    this.budgetFactor = budgetFactor;
     this.nodes = model.arena.nodes.length;
-    this.size = (model.rounds + 1) * this.nodes;
-    [this.kept, this.tried] = [new Rows(MOST_TRIALS, this.size), new Rows(MOST_TRIALS, this.size)];
-    this.spans = new Int32Array(2 * MOST_TRIALS);
+    this.slots = (model.rounds + 1) * this.nodes;
+    this.verdictCache = new VerdictCache(model);
+    this.stored = new TrialTable(this.slots);
+    this.replayed = new TrialTable(this.slots);
   }
 
   get work(): number {
-    return (this.lookUps + this.learning) / COSTS.trial;
+    return this.totalCost / COSTS.trial;
   }
 
-  get draft(): Draft {
-    return this.kept.draft;
+  get current(): Draft {
+    return this.stored.draft as Draft;
+  }
+
+  private get totalCost(): number {
+    return this.replayCost + this.learningCost + COSTS.newVerdict * this.verdictCache.misses;
   }
 
   getEffort(rates: number): Effort {
-    const wanted = BUDGET.perLink * this.model.rounds * this.nodes ** 2;
-    const least =
-      BUDGET.least[specifications.has(this.model.arena.problem.system.outcomes) ? 'builtIn' : 'own'];
-    const width = Math.min(WIDTH.most, Math.max(1, rates / WIDTH.rates));
-    const budget = this.share * width * Math.min(BUDGET.most, Math.max(least, wanted));
-    const ease = Math.min(1, (1 - this.learning / (this.lookUps + this.learning)) / (1 - MOST_LEARNING));
-    return { budget, scale: Math.min(1, Math.sqrt(this.share * ease)), changes: Infinity };
+    const { model, budgetFactor } = this;
+    const isBuiltIn = specifications.has(model.arena.problem.system.outcomes);
+    const least = isBuiltIn ? BUDGET.least.builtIn : BUDGET.least.own;
+    const wanted = BUDGET.perLink * model.rounds * this.nodes ** 2;
+    const growth = Math.min(BUDGET_GROWTH.most, Math.max(1, rates / BUDGET_GROWTH.rates));
+    const budget = budgetFactor * growth * Math.min(BUDGET.most, Math.max(least, wanted));
+
+    // `speed` is 1 up to `MOST_LEARNING`, and then falls towards 0. The scale applies to both drafts and trials, hence the square root.
+    const speed = Math.min(1, (1 - this.learningCost / this.totalCost) / (1 - MOST_LEARNING));
+    return { budget, scale: Math.min(1, Math.sqrt(budgetFactor * speed)), changes: Infinity };
   }
 
-  load(draft: Draft, setup: Setup, trials: number, seed: number): Harm {
-    const { kept } = this;
+  evaluate(draft: Draft, setup: Setup, trials: number, seed: number): Harm {
     const loss = setup.system.network.loss as number;
-    const isHarmless = (verdict: number): boolean =>
-      setup.seeksHarm ? verdict < UNSAFE : (verdict & SUCCESS) > 0;
-    const judge = (verdict: number): Harm => ({
-      harmless: Number(isHarmless(verdict)),
-      unsafe: Number(verdict >= UNSAFE),
-    });
-    if (setup !== this.setup)
-      this.scores = Array.from({ length: 2 * UNSAFE }, (_, one) => scoreHarm(judge(one)));
-    [this.setup, this.trials, this.seed, this.threshold] = [
-      setup,
-      loss === 0 ? 1 : trials,
-      seed,
-      toThreshold(loss),
-    ];
-    this.loyal = this.model.arena.nodes.filter((node) => !draft.cast.traitors.includes(node));
-    for (const rows of [kept.states, kept.keys, kept.lies]) rows.fill(0, 0, this.trials * this.size);
-    kept.verdicts.fill(0, 0, this.trials);
-    kept.draft = { cast: null as never, words: [] };
-    this.attempt(draft, true);
-    if (kept.draft !== draft) {
-      [kept.draft, this.trials] = [draft, 0];
+    if (setup !== this.setup) this.scoreByVerdict = scoreVerdicts(setup);
+    this.setup = setup;
+    // Without loss, all trials are the same.
+    this.trials = loss === 0 ? 1 : trials;
+    this.seed = seed;
+    this.lossThreshold = toThreshold(loss);
+    this.stored.clear(this.trials);
+
+    if (this.replayDraft(draft) === 'handler threw') {
+      // There are no trials to compare a change with, so the draft stays the current one.
+      this.stored.draft = draft;
+      this.trials = 0;
       return { harmless: trials, unsafe: 0 };
     }
-    let [harmless, unsafe, successes, rounds] = [0, 0, 0, 0];
-    const isSilent = !hasLies(draft);
-    for (let trial = 0; trial < this.trials; trial++) {
-      const verdict = kept.verdicts[trial] as number;
-      harmless += Number(isHarmless(verdict));
-      unsafe += Number(verdict >= UNSAFE);
-      if (isSilent && verdict & SUCCESS)
-        [successes, rounds] = [successes + 1, rounds + this.findLastDecision(trial)];
-    }
-    const times = trials / this.trials;
-    return { harmless: times * harmless, unsafe: times * unsafe, delay: rounds / Math.max(1, successes) };
+    this.storeReplay();
+    return this.countHarm(trials / this.trials);
   }
 
-  attempt(draft: Draft, isFirst = false): void {
+  tryChange(draft: Draft): void {
+    if (this.trials > 0 && this.replayDraft(draft) === 'at least as harmful') this.storeReplay();
+  }
+
+  /** Replays a draft into `replayed`, and compares it with the stored one. With an empty `stored`, no draft is milder. */
+  private replayDraft(draft: Draft): ReplayEnding {
     try {
-      if (this.trials > 0 && this.replayAll(draft, isFirst)) this.keep(draft);
+      if (draft.cast !== this.prepared?.cast) this.prepared = prepareCast(this.model, draft.cast);
+      this.replayed.draft = draft;
+      return this.replayTrials(draft, this.updateLieKeys(draft));
     } catch (error) {
-      if (!isUserError(error) || !hasLies(draft)) throw error;
+      if (isUserError(error) && hasLies(draft)) return 'handler threw';
+      throw error;
     }
   }
 
-  /** Returns the last round of a kept trial in which a node decides. */
-  private findLastDecision(trial: number): number {
-    const { decisions } = this.model;
-    const read = (round: number, node: number): number | undefined =>
-      decisions[this.kept.states[trial * this.size + round * this.nodes + node] as number];
-    let round = this.model.rounds;
-    while (round > 0 && this.loyal.every((node) => read(round, node) === read(round - 1, node))) round--;
-    return round;
-  }
-
-  /** Replays the trials into `tried`, and returns whether to keep them. */
-  private replayAll(draft: Draft, isFirst: boolean): boolean {
-    const { kept, tried, nodes, size, spans, scores, model, loyal, trials } = this;
-    const { traitors } = draft.cast;
-    const isRecast = draft.cast !== kept.draft.cast;
-    if (draft.cast !== tried.draft?.cast) {
-      this.starts = model.begin(draft.cast);
-      this.castHash = this.starts.reduce(mix, 0);
-      this.inputTally = loyal.reduce(
-        (sum, node) => (sum + mix(model.identify(draft.cast.inputs[node]), 2)) | 0,
-        0,
-      );
-    }
-    tried.draft = draft;
-    tried.lies.set(kept.lies);
-    // The rounds and receivers whose lies have changed.
-    const changed: number[] = [];
-    for (let at = 0, { words } = draft, old = kept.draft.words; at < words.length; at++) {
-      if (words[at] === old[at]) continue;
-      const slot = Math.floor(at / traitors.length);
+  /** Computes `replayed.lieKeys`. Returns the slots of loyal nodes in which they differ from the stored ones, in ascending order. */
+  private updateLieKeys({ cast: { traitors }, words }: Draft): number[] {
+    const { stored, replayed, nodes, model } = this;
+    const storedWords = stored.draft?.words ?? [];
+    const changedSlots: number[] = [];
+    replayed.lieKeys.set(stored.lieKeys);
+    // A *word* is all that one traitor tells one node in one round. `words` has one from each traitor for slot 0, then for slot 1 …
+    let index = 0;
+    while (index < words.length) {
+      if (words[index] === storedWords[index]) {
+        index++;
+        continue;
+      }
+      // A word has changed, so sum its whole slot again. That leaves `index` at the next slot.
+      const slot = Math.floor(index / traitors.length);
+      const round = Math.floor(slot / nodes);
       let key = 0;
-      for (let seat = 0; seat < traitors.length; seat++) {
-        at = slot * traitors.length + seat;
-        key =
-          (key + model.hashWord(words[at] as Word, Math.floor(slot / nodes), traitors[seat] as number)) | 0;
-      }
-      tried.lies[slot] = key;
-      if (key !== kept.lies[slot] && !traitors.includes(slot % nodes)) changed.push(slot);
+      index = slot * traitors.length;
+      for (const traitor of traitors)
+        key = (key + model.hashWord(words[index++] as Word, round, traitor)) | 0;
+      replayed.lieKeys[slot] = key;
+      if (key !== stored.lieKeys[slot] && !traitors.includes(slot % nodes)) changedSlots.push(slot);
     }
-    const last = isRecast ? model.rounds : Math.floor((changed.at(-1) ?? 0) / nodes);
+    return changedSlots;
+  }
 
-    let [rise, flips] = [0, 0];
-    this.lookUps += COSTS.change;
+  /** Replays each trial that the change affects, and stops as soon as the change is clearly milder than the stored draft. */
+  private replayTrials(draft: Draft, changedSlots: readonly number[]): ReplayEnding {
+    const { stored, replayed, nodes, slots, trials, firstRounds, scoreByVerdict } = this;
+    const { firstStates } = this.prepared;
+    const hasStoredDraft = stored.draft !== null;
+    // Other inputs change the first states, so every trial is replayed from its start to its end.
+    const hasNewCast = draft.cast !== stored.draft?.cast;
+    const lastChangedRound = hasNewCast ? this.model.rounds : Math.floor((changedSlots.at(-1) ?? 0) / nodes);
+    // How far the score has risen above that of the stored draft, and in how many trials the verdict has changed.
+    let rise = 0;
+    let flips = 0;
+    this.replayCost += COSTS.change;
+
     for (let trial = 0; trial < trials; trial++) {
-      const base = trial * size;
-      let first = isRecast ? 0 : -1;
-      for (let i = 0; first < 0 && i < changed.length; i++) {
-        const slot = changed[i] as number;
-        const key = ((kept.keys[base + slot] as number) + (tried.lies[slot] as number)) | 0;
-        if (model.table.get(kept.states[base + slot] as number, key) !== kept.states[base + slot + nodes])
-          first = (slot / nodes) | 0;
-        this.lookUps++;
-      }
-      spans[2 * trial] = first;
-      if (first < 0) continue;
-      for (let node = 0, at = base + first * nodes; node < nodes; node++)
-        tried.states[at + node] = (isRecast ? this.starts[node] : kept.states[at + node]) as number;
-      const verdict = this.replay(trial, first, last, loyal);
-      tried.verdicts[trial] = verdict;
-      if (verdict === kept.verdicts[trial]) continue;
-      if (verdict & UNSAFE) this.witness = draft;
-      rise += (scores[verdict] as number) - (scores[kept.verdicts[trial] as number] as number);
-      if (!isFirst && isClearRise(rise, ++flips)) return false;
+      const firstRound = hasNewCast ? 0 : this.findFirstAffectedRound(trial, changedSlots);
+      firstRounds[trial] = firstRound;
+      if (firstRound === UNAFFECTED) continue;
+
+      // Fill in the row from which the replay starts. `row` is the cell of its node 0.
+      const row = trial * slots + firstRound * nodes;
+      for (let node = 0; node < nodes; node++)
+        replayed.states[row + node] = (hasNewCast ? firstStates[node] : stored.states[row + node]) as number;
+      const verdict = this.replayTrial(trial, firstRound, lastChangedRound);
+      replayed.verdicts[trial] = verdict;
+
+      const storedVerdict = stored.verdicts[trial] as Verdict;
+      if (verdict === storedVerdict) continue;
+      if (isUnsafe(verdict)) this.unsafeDraft = draft;
+      rise += (scoreByVerdict[verdict] as number) - (scoreByVerdict[storedVerdict] as number);
+      flips++;
+      if (hasStoredDraft && isClearlyMilder(rise, flips)) return 'milder';
     }
-    return isFirst || rise <= 0;
+    return hasStoredDraft && rise > 0 ? 'milder' : 'at least as harmful';
   }
 
-  private keep(draft: Draft): void {
-    const { kept, tried, nodes, size, spans, trials } = this;
-    kept.draft = draft;
-    kept.lies.set(tried.lies);
-    for (let trial = 0; trial < trials; trial++) {
-      const first = spans[2 * trial] as number;
-      if (first < 0) continue;
-      kept.verdicts[trial] = tried.verdicts[trial] as number;
-      const end = trial * size + (spans[2 * trial + 1] as number) * nodes;
-      for (let at = trial * size + first * nodes; at < end; at++) {
-        kept.states[at] = tried.states[at] as number;
-        kept.keys[at] = tried.keys[at] as number;
-      }
+  /** Returns the first round in which the new lies lead a node to another state than the stored one, or to a transition that is unknown. */
+  private findFirstAffectedRound(trial: number, changedSlots: readonly number[]): number {
+    const { nodes } = this;
+    const { states, loyalKeys } = this.stored;
+    const { lieKeys } = this.replayed;
+    const { transitions } = this.model;
+    for (let i = 0; i < changedSlots.length; i++) {
+      const slot = changedSlots[i] as number;
+      const cell = trial * this.slots + slot;
+      const key = ((loyalKeys[cell] as number) + (lieKeys[slot] as number)) | 0;
+      this.replayCost++;
+      if (transitions.get(states[cell] as number, key) !== states[cell + nodes]) return (slot / nodes) | 0;
     }
+    return UNAFFECTED;
   }
 
-  /** Returns the verdict of a trial. No lie has changed after the round `last`. */
-  private replay(trial: number, first: number, last: number, loyal: readonly number[]): number {
-    const { nodes, model } = this;
-    const { posts, table, rounds } = model;
-    const { states, keys, lies } = this.tried;
-    const { states: oldStates, keys: oldKeys, lies: oldLies } = this.kept;
-    let at = trial * this.size + first * nodes;
-    for (let round = first; round < rounds; round++, at += nodes) {
-      // Only the senders whose messages have changed alter the keys.
-      for (let node = 0; node < nodes; node++) keys[at + node] = oldKeys[at + node] as number;
-      for (let i = 0; i < loyal.length; i++) {
-        const from = loyal[i] as number;
-        const post = posts[states[at + from] as number] as Int32Array;
-        const oldPost = posts[oldStates[at + from] as number] as Int32Array;
-        if (post === oldPost) continue;
-        const seed = getFirstDraw(this.seed, trial, round * nodes + from);
-        this.deliver(post, seed, at, 1);
-        this.deliver(oldPost, seed, at, -1);
+  /** Replays a trial from `firstRound`, whose states must be in `replayed`. Sets `endRounds[trial]`, and returns the verdict. */
+  private replayTrial(trial: number, firstRound: number, lastChangedRound: number): Verdict {
+    const { rounds } = this.model;
+    for (let round = firstRound; round < rounds; round++) {
+      this.updateLoyalKeys(trial, round);
+      const hasStoredStates = this.advanceNodes(trial, round);
+      this.replayCost += this.nodes;
+      // With the stored states and no further change ahead, the rest of the trial is the stored one.
+      if (hasStoredStates && round >= lastChangedRound) {
+        this.endRounds[trial] = round + 1;
+        return this.stored.verdicts[trial] as Verdict;
       }
-      let isSame = round >= last;
-      for (let i = 0; i < loyal.length; i++) {
-        const node = loyal[i] as number;
-        const state = states[at + node] as number;
-        const key = ((keys[at + node] as number) + (lies[round * nodes + node] as number)) | 0;
-        let next = oldStates[at + nodes + node] as number;
-        const oldKey = ((oldKeys[at + node] as number) + (oldLies[round * nodes + node] as number)) | 0;
-        if (state !== oldStates[at + node] || key !== oldKey) {
-          const found = table.get(state, key) || this.learn(trial, round, node, key);
-          if (found !== next) isSame = false;
-          next = found;
-        }
-        states[at + nodes + node] = next;
-      }
-      this.lookUps += nodes;
-      this.spans[2 * trial + 1] = round + 1;
-      if (isSame) return this.kept.verdicts[trial] as number;
     }
-    this.spans[2 * trial + 1] = rounds + 1;
-    return this.findVerdict(at);
+    this.endRounds[trial] = rounds + 1;
+    const lastRow = trial * this.slots + rounds * this.nodes;
+    return this.verdictCache.find(this.setup.criterion, this.prepared, this.replayed.states, lastRow);
   }
 
-  /** @param at where the last states of a trial begin */
-  private findVerdict(at: number): number {
-    const { loyal, model } = this;
-    const { states } = this.tried;
-    let [hash, tally] = [0, 0];
+  /** Computes one row of `replayed.loyalKeys` from the stored one. A sender whose outbox has changed swaps its old terms for the new. */
+  private updateLoyalKeys(trial: number, round: number): void {
+    const { stored, replayed, nodes } = this;
+    const { loyal } = this.prepared;
+    const { keyTerms } = this.model;
+    const row = trial * this.slots + round * nodes;
+    for (let cell = row; cell < row + nodes; cell++)
+      replayed.loyalKeys[cell] = stored.loyalKeys[cell] as number;
     for (let i = 0; i < loyal.length; i++) {
-      const state = states[at + (loyal[i] as number)] as number;
-      const own = this.readsStates ? mix(state, 0) : (model.decisions[state] as number);
-      hash = (Math.imul(hash, 0x01000193) + own) | 0;
-      tally = (tally + own) | 0;
+      const from = loyal[i] as number;
+      const terms = keyTerms[replayed.states[row + from] as number] as KeyTerms;
+      const storedTerms = keyTerms[stored.states[row + from] as number] as KeyTerms;
+      if (terms === storedTerms) continue;
+      const firstDraw = getFirstDraw(this.seed, trial, round * nodes + from);
+      this.addTerms(terms, firstDraw, row, 1);
+      this.addTerms(storedTerms, firstDraw, row, -1);
     }
-    const alike = this.tallies.get(this.inputTally, tally);
-    if (alike > 0 && this.doubts <= 0) return alike;
-    const known = this.verdicts.get(this.castHash, hash);
-    if (known > 0) return known;
-    const verdict = this.judge(at, hash);
-    if (alike === 0) this.tallies.add(this.inputTally, tally, verdict);
-    else this.doubts += alike === verdict ? -1 : Infinity;
-    return verdict;
   }
 
-  private deliver(post: Int32Array, seed: number, at: number, sign: number): void {
-    const { threshold } = this;
-    const { keys } = this.tried;
-    for (let i = 0, draw = seed; i < post.length; i += 2, draw = getNextDraw(draw)) {
-      // All bits are set if it arrives. A branch would be unpredictable, and so slow.
-      const mask = ~((draw >>> 1) - threshold) >> 31;
-      (keys[at + (post[i] as number)] as number) += Math.imul(sign, post[i + 1] as number) & mask;
+  /** Adds the hash of each message that is not lost to its receiver's key in a row, or subtracts it if `sign` is −1. */
+  private addTerms(terms: KeyTerms, firstDraw: number, row: number, sign: number): void {
+    const { lossThreshold } = this;
+    const { loyalKeys } = this.replayed;
+    for (let i = 0, draw = firstDraw; i < terms.length; i += 2, draw = getNextDraw(draw)) {
+      const receiver = terms[i] as number;
+      const hash = terms[i + 1] as number;
+      // This is `isLost(draw, lossThreshold) ? 0 : -1`, and −1 has all bits set. A branch would be unpredictable, and so slow.
+      const arrivalMask = ~((draw >>> 1) - lossThreshold) >> 31;
+      (loyalKeys[row + receiver] as number) += Math.imul(sign, hash) & arrivalMask;
     }
-    this.lookUps += post.length >> 3;
+    // Four messages, or eight cells, cost as much as one look-up.
+    this.replayCost += terms.length >> 3;
   }
 
-  /** Adds the missing entry for a node of a trial to the model's table, and returns the node's next state. */
-  private learn(trial: number, round: number, to: number, key: number): number {
+  /** Computes the row of `replayed.states` that follows a round. Returns whether it equals the stored row. */
+  private advanceNodes(trial: number, round: number): boolean {
+    const { nodes } = this;
+    const { loyal } = this.prepared;
+    const { transitions } = this.model;
+    const { states, loyalKeys, lieKeys } = this.replayed;
+    const { states: storedStates, loyalKeys: storedLoyalKeys, lieKeys: storedLieKeys } = this.stored;
+    const firstCell = trial * this.slots;
+    let hasStoredStates = true;
+    for (let i = 0; i < loyal.length; i++) {
+      const node = loyal[i] as number;
+      const slot = round * nodes + node;
+      const cell = firstCell + slot;
+      const state = states[cell] as number;
+      const key = ((loyalKeys[cell] as number) + (lieKeys[slot] as number)) | 0;
+      const storedKey = ((storedLoyalKeys[cell] as number) + (storedLieKeys[slot] as number)) | 0;
+      const storedNext = storedStates[cell + nodes] as number;
+      // The same state and key lead to the stored result, without a look-up.
+      let next = storedNext;
+      if (state !== storedStates[cell] || key !== storedKey) {
+        next = transitions.get(state, key);
+        if (next === NO_STATE) next = this.learnTransition(trial, round, node, key);
+        if (next !== storedNext) hasStoredStates = false;
+      }
+      states[cell + nodes] = next;
+    }
+    return hasStoredStates;
+  }
+
+  /** Builds the real inbox for which a key stands, and lets the model call the handlers. Returns the node's next state. */
+  private learnTransition(trial: number, round: number, to: number, key: number): number {
     const { model, nodes } = this;
-    const { draft, states } = this.tried;
-    const { traitors } = draft.cast;
-    const [at, slot] = [trial * this.size + round * nodes, (round * nodes + to) * traitors.length];
-    const words = draft.words.slice(slot, slot + traitors.length);
-    const heard: Timed[] = [];
-    for (const from of this.loyal) {
+    const { states } = this.replayed;
+    const { cast, words: allWords } = this.replayed.draft as Draft;
+    const { traitors } = cast;
+    const row = trial * this.slots + round * nodes;
+
+    // The draws are those of `addTerms`: one for each message of the sender, whoever receives it.
+    const loyal: ScheduledEvent[] = [];
+    for (const from of this.prepared.loyal) {
       let draw = getFirstDraw(this.seed, trial, round * nodes + from);
-      for (const message of (model.states[states[at + from] as number] as NodeState).outbox) {
-        if (message.event.kind.node === to && draw >>> 1 >= this.threshold) heard.push(message);
+      for (const message of (model.states[states[row + from] as number] as NodeState).outbox) {
+        if (message.event.kind.node === to && !isLost(draw, this.lossThreshold)) loyal.push(message);
         draw = getNextDraw(draw);
       }
     }
-    const { misses } = model.arena.cache;
-    const next = model.learn({ state: states[at + to] as number, key, round, to }, heard, traitors, words);
-    this.learning += COSTS.entry + COSTS.handler * (model.arena.cache.misses - misses);
+    const firstWord = locateWord(cast, round, to, 0);
+    const words = allWords.slice(firstWord, firstWord + traitors.length);
+
+    const { cache } = model.arena;
+    const earlierMisses = cache.misses;
+    const next = model.addTransition(states[row + to] as number, key, { round, to, loyal, traitors, words });
+    this.learningCost += COSTS.newTransition + COSTS.handlerCall * (cache.misses - earlierMisses);
     return next;
   }
 
-  private judge(at: number, hash: number): number {
-    const { arena, states } = this.model;
-    const { cast } = this.tried.draft;
-    const { readsStates } = this;
-    const nodes = this.starts.map((start, node): NodeEnd => {
-      const { end } = (
-        states[cast.traitors.includes(node) ? start : (this.tried.states[at + node] as number)] as NodeState
-      ).local;
-      return readsStates ? end : this.watch(end);
-    });
-    const system = arena.buildSystem(cast);
-    const { success, unsafe } = judgeEnd(this.setup.criterion, system, markStoppedNodes(system, { nodes }));
-    const verdict = JUDGED + Number(success) * SUCCESS + Number(unsafe) * UNSAFE;
-    this.lookUps += COSTS.verdict;
-    if (this.readsStates) this.doubts = Infinity;
-    return readsStates === this.readsStates ? this.verdicts.add(this.castHash, hash, verdict) : verdict;
+  /** Makes the replayed draft the current one, by copying the rows that were replayed. */
+  private storeReplay(): void {
+    const { stored, replayed, nodes, slots, trials } = this;
+    stored.draft = replayed.draft;
+    stored.lieKeys.set(replayed.lieKeys);
+    for (let trial = 0; trial < trials; trial++) {
+      const firstRound = this.firstRounds[trial] as number;
+      if (firstRound === UNAFFECTED) continue;
+      stored.verdicts[trial] = replayed.verdicts[trial] as Verdict;
+      const end = trial * slots + (this.endRounds[trial] as number) * nodes;
+      for (let cell = trial * slots + firstRound * nodes; cell < end; cell++) {
+        stored.states[cell] = replayed.states[cell] as number;
+        stored.loyalKeys[cell] = replayed.loyalKeys[cell] as number;
+      }
+    }
   }
 
-  /** Notes whether a property reads more than the decisions. */
-  private watch(end: NodeEnd): NodeEnd {
-    const get = (target: NodeEnd, key: keyof NodeEnd): unknown => {
-      this.readsStates ||= key === 'state';
-      return target[key];
-    };
-    return new Proxy(end, { get });
+  /** @param weight the number of trials for which each stored one stands */
+  private countHarm(weight: number): Harm {
+    let [harmless, unsafe, successes, decisionRounds] = [0, 0, 0, 0];
+    // The time until the decisions only breaks ties among silent traitors.
+    const needsDelay = !hasLies(this.current);
+    for (let trial = 0; trial < this.trials; trial++) {
+      const verdict = this.stored.verdicts[trial] as Verdict;
+      harmless += Number(isHarmless(verdict, this.setup));
+      unsafe += Number(isUnsafe(verdict));
+      if (needsDelay && isSuccess(verdict)) {
+        successes++;
+        decisionRounds += this.countRoundsToDecide(trial);
+      }
+    }
+    const delay = decisionRounds / Math.max(1, successes);
+    return { harmless: weight * harmless, unsafe: weight * unsafe, delay };
+  }
+
+  /** Returns the number of rounds of a stored trial after which no loyal node decides any more. */
+  private countRoundsToDecide(trial: number): number {
+    const { decisionHashes } = this.model;
+    const readDecisions = (round: number, node: number): number | undefined =>
+      decisionHashes[this.stored.states[trial * this.slots + round * this.nodes + node] as number];
+    const hasNewDecision = (round: number): boolean =>
+      this.prepared.loyal.some((node) => readDecisions(round, node) !== readDecisions(round - 1, node));
+    let round = this.model.rounds;
+    while (round > 0 && !hasNewDecision(round)) round--;
+    return round;
   }
 }

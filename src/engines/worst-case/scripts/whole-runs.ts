@@ -1,4 +1,11 @@
-/* Scores scripts by running each trial from its start. It serves any protocol, but a change costs far more than in `StoredRuns`. */
+/*
+ * Scores scripts of lies by running each trial from its start to its end. It serves any protocol, whereas the far faster `StoredRuns` needs
+ * one whose nodes send at fixed times. `scorer.ts` defines the interface, and its terms *draft* and *trial*.
+ *
+ * It keeps only a score for each batch of four trials, which is about the number of them that the protocol has survived. For example, let
+ * the current draft have the scores 1, 2, 1, 2, and let a change score 4 in its first batch. It has then risen by 3 with only 3 changed
+ * verdicts, which is too much for chance, so it is rejected without its other 12 trials.
+ */
 import { listSystemMachines } from '../../../model/fast-paths/plain-machines.js';
 import { summarizeHistogram } from '../../../stats/histogram.js';
 import { drain } from '../../../util/algorithms/drain-generator.js';
@@ -13,183 +20,249 @@ import type { Setup } from '../../trials/set-up.js';
 import { TrialRunner } from '../../trials/trials.js';
 import { FIRST_COMPETITION_TRIAL } from '../competition.js';
 import { type Harm, scoreHarm } from '../harm.js';
-import type { CachedTrials } from './cached-trials.js';
-import { toScript } from './drafts.js';
+import type { CachedTrials, LossDecider } from './cached-trials.js';
+import { type Draft, toScript } from './draft.js';
 import {
-  type Draft,
   type Effort,
   getFirstDraw,
   getNextDraw,
-  isClearRise,
+  isClearlyMilder,
+  isLost,
   MOST_TRIALS,
-  type Runs,
+  type Scorer,
   toThreshold,
-} from './runs.js';
+} from './scorer.js';
 
-/** The trials for the turns at one loss rate. Costly ones are fewer. */
+/** The bounds of the budget at one loss rate. The more a trial costs, the fewer there are. */
 const TRIALS_PER_RATE = { least: 2_000, most: 36_000 };
+
+/** `Effort.changes` with the largest budget. */
 const MOST_CHANGES = 80;
 
-/** Machines whose states repeat less than this are faster in place. The counts do not depend on the platform, so neither does the choice. */
+/**
+ * With more misses of the step cache than both of these, states seldom repeat, and a simulation that changes them in place is faster. The
+ * counts do not depend on the platform, so neither does the choice.
+ */
 const MAX_MISSES = { count: 50_000, perStep: 0.2 };
 
-/** The cost of a step that misses the cache, and of one in a simulation, in steps that are found there. */
+/** The cost of a step that misses the cache, and of one in a simulation, in steps that are found in the cache. */
 const STEP_COSTS = { missed: 100, simulated: 5 };
 
-/** Two scripts are compared after each batch of this many trials. */
+/** Two drafts are compared after each batch of this many trials. */
 const BATCH = 4;
 
-/** Runs some trials. If they leave nothing to chance, it runs only one. `time` is the sum over the successes. */
-type RunBatch = (from: number, trials: number) => Batch;
-type Batch = { successes: number; unsafe: number; time: number; isRandom: boolean };
+/** The trials of this search are numbered from here, beyond those that measure a row and those of `competition.ts`. */
+const FIRST_TRIAL = 2 * FIRST_COMPETITION_TRIAL;
+
+/** A trial's number selects its coins and delays. The upper bits of the seed choose a block of `MOST_TRIALS` numbers. */
+const findFirstTrial = (seed: number): number => FIRST_TRIAL + (seed >>> 15) * MOST_TRIALS;
+
+interface BatchResult {
+  successes: number;
+  unsafe: number;
+  /** The time until the last decision, summed over the successes. */
+  time: number;
+  /** False if the trials left nothing to chance, so that every other batch of this size has the same result. */
+  isRandom: boolean;
+}
+
+type RunBatch = (firstTrial: number, trials: number) => BatchResult;
+
+/** How the trials of a draft have ended. */
+type Scoring =
+  | { readonly ending: 'at least as harmful'; readonly harm: Harm; readonly scores: readonly number[] }
+  | { readonly ending: 'milder' }
+  | { readonly ending: 'handler threw' };
 
 export interface WholeRunsOptions {
   readonly getCache: (setup: Setup) => CachedTrials;
+  /** The steps that the simulations of all loss rates share. */
   readonly knownSteps: KnownSteps | undefined;
   /** As in `Vocabulary`. */
-  readonly starts: readonly number[];
-  /** The cached steps for the turns at one loss rate, and a factor for the trials that those buy. */
-  readonly steps: number;
-  readonly share: number;
+  readonly roundStarts: readonly number[];
+  /** The budget at one loss rate, in steps that are found in the cache. */
+  readonly stepsPerRate: number;
+  /** Multiplies the trials that those steps buy. */
+  readonly budgetFactor: number;
 }
 
-export class WholeRuns implements Runs {
+/** `Scorer` documents the public members. */
+export class WholeRuns implements Scorer {
   readonly isCheap = false;
   work = 0;
-  draft!: Draft;
-  witness: Draft | null = null;
+  current!: Draft;
+  unsafeDraft: Draft | null = null;
   private readonly options: WholeRunsOptions;
   private readonly runners = new Map<Setup, TrialRunner>();
+  /** The steps so far: through the cache, those of them that have missed it, and in simulations. */
   private readonly counts = { steps: 0, misses: 0, simulated: 0 };
-  private kept!: { setup: Setup; trials: number; seed: number; scores: readonly number[] };
+  /** The arguments of the last `evaluate`. */
+  private conditions!: { readonly setup: Setup; readonly trials: number; readonly seed: number };
+  /** By batch, the scores of the current draft. A lower score means more harm. */
+  private scores: readonly number[] = [];
 
   constructor(options: WholeRunsOptions) {
     this.options = options;
   }
 
   getEffort(rates: number): Effort {
+    const { stepsPerRate, budgetFactor } = this.options;
     const { steps, misses, simulated } = this.counts;
     const { least, most } = TRIALS_PER_RATE;
-    const cost =
+    const costPerTrial =
       (1 + steps + STEP_COSTS.missed * misses + STEP_COSTS.simulated * simulated) / (1 + this.work);
-    const trials = this.options.share * Math.min(most, Math.max(least, this.options.steps / cost));
+    const trials = budgetFactor * Math.min(most, Math.max(least, stepsPerRate / costPerTrial));
+    // The scale applies to both drafts and trials, hence the square root.
     const scale = Math.min(1, Math.sqrt(trials / most));
     return { budget: rates * trials, scale, changes: scale * MOST_CHANGES };
   }
 
-  load(draft: Draft, setup: Setup, trials: number, seed: number): Harm {
-    this.draft = draft;
-    this.kept = { setup, trials, seed, scores: [] };
-    const { harm, scores } = this.run(draft);
-    this.kept.scores = scores;
-    return harm;
+  evaluate(draft: Draft, setup: Setup, trials: number, seed: number): Harm {
+    this.current = draft;
+    this.conditions = { setup, trials, seed };
+    this.scores = [];
+    // Without scores to compare with, no draft is milder.
+    const scoring = this.score(draft);
+    if (scoring.ending === 'at least as harmful') {
+      this.scores = scoring.scores;
+      return scoring.harm;
+    }
+    this.scores = Array(trials).fill(BATCH);
+    return { harmless: trials, unsafe: 0 };
   }
 
-  attempt(draft: Draft): void {
-    const { words, cast } = this.draft;
-    if (draft.cast === cast && draft.words.every((word, at) => word === words[at])) return;
-    const { scores, rise } = this.run(draft);
-    if (rise <= 0) [this.draft, this.kept.scores] = [draft, scores];
+  tryChange(draft: Draft): void {
+    const { words, cast } = this.current;
+    if (draft.cast === cast && draft.words.every((word, index) => word === words[index])) return;
+    const scoring = this.score(draft);
+    if (scoring.ending !== 'at least as harmful') return;
+    this.current = draft;
+    this.scores = scoring.scores;
   }
 
-  /** Returns the score of each batch, and by how much they exceed the kept ones. */
-  private run(draft: Draft): { harm: Harm; scores: number[]; rise: number } {
-    const { setup, trials, seed, scores: old } = this.kept;
+  private score(draft: Draft): Scoring {
+    const { setup, seed } = this.conditions;
     const script = toScript(draft);
-    const scores: number[] = [];
-    let [successes, unsafe, time, rise, flips] = [0, 0, 0, 0, 0];
-    const countHarmless = (count: number, one: { successes: number; unsafe: number }): number =>
-      setup.seeksHarm ? count - one.unsafe : one.successes;
     try {
       const runBatch = this.needsSimulation(setup)
-        ? this.simulate(script, setup)
-        : this.lookUp(script, setup, seed);
-      // The seed selects the trials' numbers.
-      const first = 2 * FIRST_COMPETITION_TRIAL + (seed >>> 15) * MOST_TRIALS;
-      let batch: Batch | undefined;
-      for (let done = 0; done < trials && !isClearRise(rise, flips); done += BATCH) {
-        if (batch?.isRandom !== false || trials - done < BATCH)
-          batch = runBatch(first + done, Math.min(BATCH, trials - done));
-        [successes, unsafe, time] = [successes + batch.successes, unsafe + batch.unsafe, time + batch.time];
-        const harmless = countHarmless(Math.min(BATCH, trials - done), batch);
-        const score = scoreHarm({ harmless, unsafe: batch.unsafe });
-        const change = score - (old[scores.length] ?? score);
-        [rise, flips] = [rise + change, flips + Math.abs(change)];
-        scores.push(score);
-      }
+        ? this.prepareSimulation(script, setup)
+        : this.prepareCachedTrials(script, setup, seed);
+      return this.compareBatches(draft, runBatch);
     } catch (error) {
-      if (!isUserError(error) || script.lies.length === 0) throw error;
-      return { harm: { harmless: trials, unsafe: 0 }, scores: Array(trials).fill(BATCH), rise: Infinity };
+      if (isUserError(error) && script.lies.length > 0) return { ending: 'handler threw' };
+      throw error;
     }
-    if (unsafe > 0) this.witness = draft;
-    const harmless = countHarmless(trials, { successes, unsafe });
-    return { harm: { harmless, unsafe, delay: time / Math.max(1, successes) }, scores, rise };
   }
 
-  /** Only a simulation has a judge that follows the run. */
+  /** Runs batch after batch, and stops as soon as the draft is clearly milder than the current one. */
+  private compareBatches(draft: Draft, runBatch: RunBatch): Scoring {
+    const { setup, trials, seed } = this.conditions;
+    const countHarmless = (count: number, result: { successes: number; unsafe: number }): number =>
+      setup.seeksHarm ? count - result.unsafe : result.successes;
+    const total = { successes: 0, unsafe: 0, time: 0 };
+    const scores: number[] = [];
+    // How far the score has risen above that of the current draft, and about how many verdicts have changed.
+    let rise = 0;
+    let flips = 0;
+    let batch: BatchResult | undefined;
+    for (let done = 0; done < trials && !isClearlyMilder(rise, flips); done += BATCH) {
+      const size = Math.min(BATCH, trials - done);
+      if (batch === undefined || batch.isRandom || size < BATCH)
+        batch = runBatch(findFirstTrial(seed) + done, size);
+      total.successes += batch.successes;
+      total.unsafe += batch.unsafe;
+      total.time += batch.time;
+
+      const score = scoreHarm({ harmless: countHarmless(size, batch), unsafe: batch.unsafe });
+      const change = score - (this.scores[scores.length] ?? score);
+      rise += change;
+      flips += Math.abs(change);
+      scores.push(score);
+    }
+    if (total.unsafe > 0) this.unsafeDraft = draft;
+    if (rise > 0) return { ending: 'milder' };
+    const delay = total.time / Math.max(1, total.successes);
+    const harm = { harmless: countHarmless(trials, total), unsafe: total.unsafe, delay };
+    return { ending: 'at least as harmful', harm, scores };
+  }
+
   private needsSimulation({ horizon, criterion, system }: Setup): boolean {
+    // Only a simulation judges a run while it goes on, as a protocol that never stops or a property of every state requires.
     if (horizon !== null || criterion.transient.length > 0) return true;
     const { steps, misses } = this.counts;
     const isThrashing = misses > MAX_MISSES.count && misses > MAX_MISSES.perStep * steps;
     return isThrashing && listSystemMachines(system).some((machines) => machines !== null);
   }
 
-  private simulate(script: Script, setup: Setup): RunBatch {
+  private prepareSimulation(script: Script, setup: Setup): RunBatch {
     const runner =
       this.runners.get(setup) ?? new TrialRunner(setup, 0, () => {}, true, this.options.knownSteps);
     this.runners.set(setup, runner);
-    return (from, trials) => {
+    return (firstTrial, trials) => {
       const earlier = { trials: runner.trials, events: runner.events };
-      const { verdicts, endings, time } = drain(runner.measure(script, trials, from));
+      const { verdicts, endings, time } = drain(runner.measure(script, trials, firstTrial));
       this.work += runner.trials - earlier.trials;
       this.counts.simulated += runner.events - earlier.events;
       return {
         successes: verdicts.success + endings.error,
         unsafe: verdicts.unsafe,
         time: verdicts.success * (summarizeHistogram(time, 0.95).mean || 0),
+        // The runner runs only one trial if that leaves nothing to chance.
         isRandom: runner.trials - earlier.trials === trials,
       };
     };
   }
 
-  private lookUp(script: Script, setup: Setup, seed: number): RunBatch {
+  private prepareCachedTrials(script: Script, setup: Setup, seed: number): RunBatch {
     const { system, settings, criterion } = setup;
     const cached = this.options.getCache(setup);
+    const { cache } = cached.arena;
     const runTrial = cached.prepare(setup, script, settings.limits.events ?? getDefaultEventLimit(system));
     const attacked = cached.arena.buildSystem(script.cast);
-    const [streams, stream] = [trialStreams(settings.seed), createStream()];
+    const startStream = trialStreams(settings.seed);
+    const stream = createStream();
     const loss = system.network.loss as number;
-    return (from, trials) => {
+    return (firstTrial, trials) => {
       const batch = { successes: 0, unsafe: 0, time: 0, isRandom: true };
-      for (let trial = from; trial < from + trials && batch.isRandom; trial++) {
-        const { misses } = cached.arena.cache;
-        streams(trial, stream);
-        const isLost = this.drawLosses(loss, seed, trial % MOST_TRIALS, system.nodes);
-        const { end, lastDecision, events } = runTrial(stream, isLost);
+      const endTrial = firstTrial + trials;
+      for (let trial = firstTrial; trial < endTrial && batch.isRandom; trial++) {
+        const earlierMisses = cache.misses;
+        startStream(trial, stream);
+        const decideLoss = this.createLossDecider(loss, seed, trial % MOST_TRIALS, system.nodes);
+        const { end, lastDecision, events } = runTrial(stream, decideLoss);
         const verdict = judgeEnd(criterion, attacked, markStoppedNodes(attacked, end));
+
+        // A trial that has drawn nothing stands for the rest of the batch.
         batch.isRandom = loss > 0 || stream.draws > 0;
-        const times = batch.isRandom ? 1 : from + trials - trial;
-        if (verdict.unsafe) batch.unsafe += times;
-        if (verdict.success)
-          [batch.successes, batch.time] = [batch.successes + times, batch.time + times * lastDecision];
+        const weight = batch.isRandom ? 1 : endTrial - trial;
+        if (verdict.unsafe) batch.unsafe += weight;
+        if (verdict.success) {
+          batch.successes += weight;
+          batch.time += weight * lastDecision;
+        }
         this.work++;
         this.counts.steps += events;
-        this.counts.misses += cached.arena.cache.misses - misses;
+        this.counts.misses += cache.misses - earlierMisses;
       }
       return batch;
     };
   }
 
-  /** Unlike those of a simulation, these losses do not shift when another node sends more or fewer messages. */
-  private drawLosses(loss: number, seed: number, trial: number, nodes: number) {
-    const { starts } = this.options;
+  /** Draws the same losses as `StoredRuns`. Unlike those of a simulation, they do not shift when another node sends more or less. */
+  private createLossDecider(loss: number, seed: number, trial: number, nodes: number): LossDecider {
+    const { roundStarts } = this.options;
     const threshold = toThreshold(loss);
-    let [round, draws] = [0, [] as number[]];
-    return (from: number, now: number): boolean => {
-      while (now > (starts[round] ?? Infinity)) [round, draws] = [round + 1, []];
+    let round = 0;
+    // By sender, its next draw in this round.
+    let draws: number[] = [];
+    return (from, now) => {
+      while (now > (roundStarts[round] ?? Infinity)) {
+        round++;
+        draws = [];
+      }
       const draw = draws[from] ?? getFirstDraw(seed, trial, round * nodes + from);
       draws[from] = getNextDraw(draw);
-      return draw >>> 1 < threshold;
+      return isLost(draw, threshold);
     };
   }
 }
