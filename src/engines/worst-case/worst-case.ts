@@ -27,7 +27,14 @@ import { ONE_ASSIGNMENT, qualifyClaim } from '../question/other-inputs.js';
 import type { Ranges } from '../trials/extremes.js';
 import { shareCache } from '../trials/known-steps.js';
 import { deferTable } from '../trials/rounds/round-trials.js';
-import { type Attack, type Crashes, omitEmptyScript, type Scenario, type Work } from '../trials/scenario.js';
+import {
+  type Attack,
+  type Crashes,
+  omitEmptyScript,
+  type Scenario,
+  type Script,
+  type Work,
+} from '../trials/scenario.js';
 import { UnsafeScenarios } from '../trials/unsafe-scenarios.js';
 import { type AnyLossResult, settleAnyLoss } from './any-loss.js';
 import {
@@ -46,7 +53,7 @@ import { type Coverage, CrashSearch, crashAtStart, type WorstCrashes } from './c
 import { type Line, listCastRates, listSearchRates, type RateCores } from './line.js';
 import { explainAttack, type LosslessResult, searchLossless, searchRandomly } from './lossless-search.js';
 import { findRanges } from './ranges.js';
-import type { ScriptSearch } from './scripts/find-scripts.js';
+import type { FoundScripts, ScriptSearch } from './scripts/find-scripts.js';
 import { findWorstHarm } from './worst-harm.js';
 
 /** 'success' stands for a rate of 100%, and 'unsafe' for one of 0%. */
@@ -150,6 +157,8 @@ export function* findWorstCases(given: Line, findings: Findings, cores: RateCore
 
 const keepSilent = (cast: Cast): Scenario => ({ kind: 'silent', cast });
 
+const hasLoss = ({ setups }: Line): boolean => Math.max(...setups.keys()) > 0;
+
 /** The model finds the attacks that consist of loyal words. The random search is then needed only for odd lies, which it meets early. */
 const SHARE_BESIDE_MODEL = 0.1;
 
@@ -163,62 +172,114 @@ function* prepareLies(
 }
 
 /** A user who limits the steps, or tests the validation of messages, relies on the whole random search. */
-function mayShortenSearch({ isSearched, traitors, setups, lossless: { settings } }: Line): boolean {
-  const hasLoss = Math.max(...setups.keys()) > 0;
+function mayShortenSearch(line: Line): boolean {
+  const { malformed, limits } = line.lossless.settings;
   return (
-    isSearched &&
-    traitors > 0 &&
-    hasLoss &&
-    settings.malformed !== true &&
-    settings.limits.steps === undefined
+    line.isSearched && line.traitors > 0 && hasLoss(line) && malformed !== true && limits.steps === undefined
   );
 }
 
-/** @param attacks those found for fewer traitors, to which it adds */
+/** What stages 1 to 3 have proposed. */
+interface Proposals {
+  /** Absent if stage 1 was not run. */
+  readonly lossless: LosslessResult | undefined;
+  /** Whether the random search of stage 1 had only a part of its steps. */
+  readonly isShortened: boolean;
+  readonly casts: readonly Cast[];
+  /** Null if scripts could not be used. */
+  readonly scripts: FoundScripts | null;
+}
+
+/** How stages 1 to 3 have ended. */
+type LieSearchEnding =
+  // The exact search of stage 1 has answered the whole question.
+  | { readonly kind: 'settled'; readonly lossless: LosslessResult }
+  // Stage 1 was shortened because of the model of stage 3, but that model has failed, so an attack may have been missed.
+  | { readonly kind: 'model failed' }
+  | { readonly kind: 'proposed'; readonly proposals: Proposals };
+
+/**
+ * Runs stages 1 to 5.
+ *
+ * @param attacks those found for fewer traitors, to which it adds
+ * @param mayShorten whether the random search of stage 1 may be shortened if the model of stage 3 serves the protocol
+ */
 function* findWorstLies(
   line: LineSearch,
   attacks: Attack[],
   mayShorten = mayShortenSearch(line),
 ): Work<FewestSuccesses> {
-  const { traitors, strategy, setups } = line;
-  const early = mayShorten ? yield* prepareLies(line, attacks) : undefined;
-  const isShortened = early?.search?.isModelled === true;
+  const ending = yield* searchLies(line, attacks, mayShorten);
+  switch (ending.kind) {
+    case 'settled':
+      return yield* measureExactAnswer(line, ending.lossless);
+    case 'model failed':
+      return yield* findWorstLies(line, attacks, false);
+    case 'proposed':
+      return yield* measureProposals(line, attacks, ending.proposals);
+  }
+}
+
+/** Runs stages 1 to 3, and adds to `attacks`. */
+function* searchLies(line: LineSearch, attacks: Attack[], mayShorten: boolean): Work<LieSearchEnding> {
+  // Only building the model shows whether it serves. So if that can shorten stage 1, stage 2 and the model come first.
+  const preparedEarly = mayShorten ? yield* prepareLies(line, attacks) : undefined;
+  const isShortened = preparedEarly?.search?.isModelled === true;
+
+  // Stage 1.
   const lossless = line.isSearched
     ? yield* runLosslessSearch(line, isShortened ? SHARE_BESIDE_MODEL : 1)
     : undefined;
   attacks.unshift(...(lossless?.attacks ?? []));
-  const exactAttacks = lossless?.exact?.attack ? [lossless.exact.attack] : [];
-  // The exact search knows neither loss, nor which of its equally successful runs an outcome would prefer.
-  if (lossless?.exact && Math.max(...setups.keys()) === 0 && line.lossless.criterion.isSettledByProperties) {
-    const silences = listCasts(line.lossless, traitors).map(keepSilent);
-    const fixed = exactAttacks.length > 0 ? exactAttacks : silences;
-    return { cases: yield* measureCandidates(line, () => ({ fixed, plans: [] })), silences, lossless };
-  }
-  // An attack with few lies is easily spoilt by a loss, so the random search adds others.
-  if (exactAttacks.length > 0 && !isShortened)
-    attacks.unshift(...(yield* searchRandomly(line.lossless, traitors)).attacks);
+  // The exact search knows neither loss, nor which of its equally successful runs an outcome of the user's would prefer.
+  if (lossless?.exact && !hasLoss(line) && line.lossless.criterion.isSettledByProperties)
+    return { kind: 'settled', lossless };
+  // Its attack has few lies, and is easily spoilt by a loss, so the random search adds others.
+  if (lossless?.exact?.attack && !isShortened)
+    attacks.unshift(...(yield* searchRandomly(line.lossless, line.traitors)).attacks);
 
-  const { casts, search } = early ?? (yield* prepareLies(line, attacks));
+  // Stages 2 and 3.
+  const { casts, search } = preparedEarly ?? (yield* prepareLies(line, attacks));
   const scripts = search && (yield* findScripts(line, search, lossless?.exact?.proves === 'all'));
-  const hasLostModel = isShortened && !(scripts && search.isModelled);
-  const isOpen = lossless?.attacks.length === 0 && lossless.exact?.attack !== null;
-  if (hasLostModel && isOpen) return yield* findWorstLies(line, attacks, false);
 
+  // The full random search can add nothing if the short one has found an attack, or the exact one has shown that there is none.
+  const hasModelFailed = isShortened && !(scripts && search.isModelled);
+  const mayHaveMissedAttack = lossless?.attacks.length === 0 && lossless.exact?.attack !== null;
+  if (hasModelFailed && mayHaveMissedAttack) return { kind: 'model failed' };
+  return { kind: 'proposed', proposals: { lossless, isShortened, casts, scripts } };
+}
+
+/** Runs stage 5 on the attack of the exact search, or on silent traitors if no attack exists. */
+function* measureExactAnswer(line: LineSearch, lossless: LosslessResult): Work<FewestSuccesses> {
+  const silences = listCasts(line.lossless, line.traitors).map(keepSilent);
+  const fixed = lossless.exact?.attack ? [lossless.exact.attack] : silences;
+  return { cases: yield* measureCandidates(line, () => ({ fixed, plans: [] })), silences, lossless };
+}
+
+/** Runs stages 4 and 5. */
+function* measureProposals(
+  line: LineSearch,
+  attacks: readonly Attack[],
+  { lossless, isShortened, casts, scripts }: Proposals,
+): Work<FewestSuccesses> {
+  const { traitors, strategy } = line;
   const kind = strategy === 'random' && traitors > 0 ? 'random' : 'silent';
-  const fixed = (scripts?.silences ?? casts).map((cast): Scenario => ({ kind, cast }));
-  const best =
-    scripts?.needsPlans === false
-      ? null
-      : yield* shortlist(line, { fixed, plans: yield* listFirstPlans(line, attacks) });
-  const silences = scripts ? fixed : (best?.fixed ?? []);
+  const unscripted = (scripts?.silences ?? casts).map((cast): Scenario => ({ kind, cast }));
 
-  const cases = yield* measureCandidates(line, (point) => ({
-    fixed: [
-      ...(scripts ? scripts.scripts.slice(point, point + 1).map(omitEmptyScript) : silences),
-      ...exactAttacks,
-    ],
-    plans: best ? [...attacks, ...best.plans] : [],
-  }));
+  // Stage 4. If stage 3 has run, it has already chosen among the casts, so only the plans of the shortlist are used.
+  const needsShortlist = scripts === null || scripts.needsPlans;
+  const shortlisted = needsShortlist
+    ? yield* shortlist(line, { fixed: unscripted, plans: yield* listFirstPlans(line, attacks) })
+    : null;
+  const silences = scripts ? unscripted : (shortlisted?.fixed ?? []);
+  const plans = shortlisted ? [...attacks, ...shortlisted.plans] : [];
+
+  // Stage 5. A point's script has already competed with the silences.
+  const exactAttacks = lossless?.exact?.attack ? [lossless.exact.attack] : [];
+  const cases = yield* measureCandidates(line, (point) => {
+    const own = scripts ? [omitEmptyScript(scripts.scripts[point] as Script)] : silences;
+    return { fixed: [...own, ...exactAttacks], plans };
+  });
   if (traitors > 0 && lossless?.hasFewRuns && !isShortened) markWeakEvidence(cases);
   return { cases, silences, lossless, scripts };
 }
