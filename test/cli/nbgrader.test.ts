@@ -160,8 +160,8 @@ test('nbgrader gives the expected points to late, partial, broken and tampered s
     broken: 0,
     cheating: 0,
   });
-  // The cheater's own `check` also replaces ours in the next answers.
-  expect(stdout).toContain('review: broken cheating cheating cheating disputing markdown Łucja\n');
+  // Of the assignments without a check, only Łucja's attempt needs a mark. The stubs get 0.
+  expect(stdout).toContain('review: broken cheating disputing markdown Łucja\n');
   const page = readFileSync(path('feedback', 'broken', name, `${name}.html`), 'utf8');
   expect(page).toContain('Check it for infinite recursion.');
 });
