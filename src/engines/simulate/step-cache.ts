@@ -54,7 +54,7 @@ const KINDS = { message: MESSAGE, timer: TIMER, crash: CRASH, start: OTHER, reco
 export const isSend = (effect: number): boolean => effect >= 0;
 
 /**
- * Memoizes a system's steps. Local states and events are interned as integers, and a handler runs once for each
+ * Memoizes a system's steps. Local states and events are interned as integers, and a step is computed once for each
  * distinct (node, input, state, event). Simulations of the same handlers may take turns with one cache: see {@link serve}.
  *
  * The simulation and the solver read the typed arrays directly:
