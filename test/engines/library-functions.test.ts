@@ -34,9 +34,10 @@ const PROGRAM = `
   const plain = { start: () => random() };
   const withGetter = { get start() { return random(); } };
   const instance = new (class { start() { return random(); } })();
+  const list = Object.assign([], plain);
   const byName = { start: () => ({}), unnamed: () => random() };
   const members = Object.fromEntries(
-    Object.entries({ plain, withGetter, instance, byName }).map(([name, parts]) => [name, runHandler(() => role(parts))]),
+    Object.entries({ plain, withGetter, instance, list, byName }).map(([name, parts]) => [name, runHandler(() => role(parts))]),
   );
 
   const namesake = { send: () => random() }.send;
@@ -59,9 +60,11 @@ const GENERATOR = 'a random number generator whose state, `seed`, is outside it'
 
 let findings: { readonly [topic: string]: unknown };
 
+const evaluate = (program: string): string =>
+  execFileSync(process.execPath, ['--input-type=module', '--eval', program], { cwd: root, encoding: 'utf8' });
+
 beforeAll(() => {
-  const args = ['--input-type=module', '--eval', PROGRAM];
-  findings = JSON.parse(execFileSync(process.execPath, args, { cwd: root, encoding: 'utf8' }));
+  findings = JSON.parse(evaluate(PROGRAM));
 });
 
 test('a built-in protocol is not inspected if a builder passes it only plain data', () => {
@@ -74,6 +77,7 @@ test('an alias is found in a member that only the library names', () => {
     plain: ALIAS,
     withGetter: ALIAS,
     instance: ALIAS,
+    list: ALIAS,
     byName: 'accepted',
   });
 });
@@ -88,4 +92,23 @@ test("a user's function is searched although it resembles one of the library's",
 
 test("a builder's own source of random numbers is found beside a built-in protocol", () => {
   expect(findings.beside).toEqual({ alias: ALIAS, generator: GENERATOR });
+});
+
+test('a generator is found while the program is still importing another entry', () => {
+  const printed = evaluate(`
+    import { role, system } from 'quorumlab/model';
+    import { run } from 'quorumlab/engines';
+
+    let seed = 1;
+    const next = () => (seed = (seed * 48271) % 2147483647);
+    const importing = import('quorumlab/experiments');
+    await new Promise(setImmediate);
+    try {
+      run(system({ nodes: 1, role: role({ start: ({ id }) => ({ isRare: id === 1 && next() }) }) }));
+    } catch (error) {
+      console.log(error.message);
+    }
+    await importing;
+  `);
+  expect(printed).toContain(GENERATOR);
 });

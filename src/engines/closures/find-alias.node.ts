@@ -45,8 +45,8 @@ const MAX_OBJECTS = 1_000;
 /** Nearly every builder calls these. They are never visited, because the handlers that they are given are searched once the system is built. */
 const LIBRARY_BUILDERS: readonly object[] = [system, machine, inRounds];
 
-/** The prototypes of the collections whose entries are all visited, whichever members are named. */
-const COLLECTIONS: readonly unknown[] = [Array.prototype, Map.prototype, Set.prototype];
+/** The prototypes of plain objects and collections, from which nothing of the user's is inherited. */
+const PLAIN_PROTOTYPES: readonly unknown[] = [Object.prototype, Array.prototype, Map.prototype, Set.prototype];
 
 /** Stands for the name of the function at which a search starts. */
 const HANDLER = 'handler';
@@ -117,12 +117,12 @@ export class AliasSearch {
 
   /** Whether a further member's name could lead from an object to a value that the search has not met. */
   private hasUnreadMember(object: object): boolean {
-    const prototype = Object.getPrototypeOf(object);
-    // Every function inherits from `Object.prototype`, so the search always meets it.
-    if (object === Object.prototype || COLLECTIONS.includes(prototype) || ArrayBuffer.isView(object))
+    // The search always meets `Object.prototype`, because every function inherits from it.
+    if (PLAIN_PROTOTYPES.includes(object) || ArrayBuffer.isView(object))
       return false;
     // An instance inherits members, and listing those of a module throws if one is not initialized yet.
-    if (prototype !== Object.prototype) return true;
+    if (!PLAIN_PROTOTYPES.includes(Object.getPrototypeOf(object))) return true;
+    if (Array.isArray(object) && object.length > MAX_ENTRIES) return true;
     const names = Object.getOwnPropertyNames(object);
     if (names.length > MAX_ENTRIES) return true;
     return names.some((name) => {

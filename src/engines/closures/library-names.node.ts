@@ -8,8 +8,6 @@ export type Names = ReadonlyMap<object, string>;
 
 const require = createRequire(import.meta.url);
 
-const loadExports = (file: string): object => require(fileURLToPath(locateLibraryFile(file)));
-
 /** The names for a program that may run on another machine or in a sandbox. */
 export const listPublicNames = (): Names => listExports(['quorumlab', 'curves']);
 
@@ -29,14 +27,27 @@ let libraryExports: ReadonlySet<unknown> | undefined;
  * same name or text, nor for one that the library makes from a user's function, such as a wrapped handler or a user's experiment.
  */
 export function isLibraryFunction(value: object): boolean {
-  libraryExports ??= new Set(PROTOCOL_MODULES.flatMap((file) => Object.values(loadExports(file))));
+  libraryExports ??= new Set(PROTOCOL_MODULES.flatMap(tryListExports));
   return typeof value === 'function' && libraryExports.has(value);
+}
+
+/**
+ * Returns nothing for a module that cannot be loaded now, as while the program is still importing it. Its functions are then searched
+ * like the user's, which only takes longer.
+ */
+function tryListExports(file: string): unknown[] {
+  try {
+    return Object.values(require(`../../${file}`));
+  } catch {
+    return [];
+  }
 }
 
 function listExports(modules: readonly (keyof typeof LIBRARY_MODULES)[]): Names {
   const names = new Map<object, string>();
   for (const module of modules) {
-    for (const [name, value] of Object.entries(loadExports(LIBRARY_MODULES[module].file)))
+    const exports: object = require(fileURLToPath(locateLibraryFile(LIBRARY_MODULES[module].file)));
+    for (const [name, value] of Object.entries(exports))
       if (isObject(value) && !names.has(value)) names.set(value, `${module}$.${name}`);
   }
   return names;
