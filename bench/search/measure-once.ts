@@ -3,6 +3,7 @@
  *
  * Usage: measure-once.ts NAME SEED [CHECKOUT]. With CHECKOUT, it uses the library built there.
  */
+import { existsSync } from 'node:fs';
 import { registerHooks } from 'node:module';
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -25,8 +26,10 @@ registerHooks({
 });
 const { compare, run } = await import('quorumlab');
 const { replayRecords } = await import(locate('engines/compare/rows/replay-trial.js'));
-const { TrialRunner } = await import(locate('engines/trials/trials.js'));
-const { drain } = await import(locate('util/algorithms/drain-generator.js'));
+// The published baseline, 3.0.0, has these two in other folders.
+const isLayered = existsSync(resolve(checkout, 'dist', 'engines', 'trials'));
+const { TrialRunner } = await import(locate(`engines/${isLayered ? 'trials' : 'compare/measure'}/trials.js`));
+const { drain } = await import(locate(`${isLayered ? 'util/algorithms' : 'util'}/drain-generator.js`));
 const { CALLS, LOSSES } = await import('./calls.ts');
 
 const { protocol, grid, loss = LOSSES } = CALLS[name]!;

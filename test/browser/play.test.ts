@@ -36,7 +36,7 @@ beforeAll(async () => {
         import { gameOf } from './play/game.js';
         import { createChallengeGame, describeChallenge } from './widgets/game/challenges.js';
         import { mountGame } from './widgets/game/page/run-without-kernel.js';
-        import { consistency } from './engines/state-space/properties.js';
+        import { consistency } from './engines/properties/properties.js';
         import { referencePaxos } from './experiments/paxos/reference-paxos.js';
         import { setTimer } from './model/actions.js';
         import { system as createSystem } from './model/system.js';

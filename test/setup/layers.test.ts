@@ -7,8 +7,8 @@ import { FOLDERS, LAYERS } from '../../scripts/lib/layers.mjs';
 const src = resolve(import.meta.dirname, '..', '..', 'src');
 const names = Object.keys(LAYERS);
 
-/** Static, dynamic and type-only imports. */
-const RELATIVE_IMPORT = /\b(?:from |import |import\(\s*)'(\.[^']*)'/g;
+/** Static, dynamic and type-only imports, and the modules that are given to `require` or to a worker. */
+const RELATIVE_IMPORT = /(?:\bfrom |\bimport |\bimport\(\s*|\bWorker\(new URL\(|\)\()'(\.[^']*)'/g;
 
 /** The paths within src/ that `file`, another such path, imports. */
 const listImports = (file: string, code: string): string[] =>
@@ -32,7 +32,12 @@ function findForbiddenImports(file: string, code: string): string[] {
   const allowed = [layer, 'util', ...(layer === 'util' ? [] : ['model']), ...(LAYERS[layer] ?? [])];
   return listImports(file, code)
     .map((path) => path.split('/')[0] as string)
-    .filter((target) => names.includes(target) && !allowed.includes(target));
+    .filter((target) =>
+      // The root entry exports the layers up to `notebook`, so only those above may import it.
+      target === 'index.js'
+        ? names.indexOf(layer) <= names.indexOf('notebook')
+        : names.includes(target) && !allowed.includes(target),
+    );
 }
 
 /** The files that `file` imports from a higher folder of its own layer. The entry stands above all folders. */
@@ -66,6 +71,9 @@ test.each([
   ['model/deep/file.ts', "import '../../engines/other.js';", 'engines'],
   ['model/file.ts', "export type { A } from '../engines/other.js';", 'engines'],
   ['model/file.ts', "const load = () => import('../engines/other.js');", 'engines'],
+  ['model/file.ts', "createRequire(import.meta.url)('../engines/other.js');", 'engines'],
+  ['model/file.ts', "new Worker(new URL('../engines/other.js', import.meta.url));", 'engines'],
+  ['engines/faults/file.ts', "import { compare } from '../../index.js';", 'index.js'],
   ['util/file.ts', "import { role } from '../model/role.js';", 'model'],
   ['engines/file.ts', "import { bank } from '../protocols/bank.js';", 'protocols'],
 ])('the layer check reports a forbidden import if %s contains %s', (file, code, layer) => {

@@ -145,7 +145,7 @@ test('an earlier version, uncommitted changes and an unknown layout are refused 
   const { root, git, release } = createProject();
   expect(release('0.9.0').stderr).toContain('package.json already has 1.0.0');
   writeFileSync(join(root, FILES.version), 'export {};\n');
-  expect(release('99.0.0').stderr).toMatch(/uncommitted changes.*\n M src\/util\/version\.ts/);
+  expect(release('99.0.0').stderr).toMatch(/uncommitted changes.*\n M src\/util\/package\/version\.ts/);
   git('commit', '-am', 'Remove the constant');
   expect(release('99.0.0').stderr).toContain('Cannot update src/util/package/version.ts');
   expect(git('status', '--short')).toBe('');

@@ -1,6 +1,9 @@
 /* What `compare`, `sweep` and `tolerance` take: a protocol, and a grid of parameters with which to build its systems. */
 
-import type { System } from '../../model/system.js';
+import type { Parameters, System } from '../../model/system.js';
+import { checkOptionNames } from '../../util/arguments/argument-checks.js';
+import { ArgumentError } from '../../util/arguments/errors.js';
+import { formatCount, formatList } from '../../util/text/format-text.js';
 import { NODE_FAULTS } from '../built-ins/default-size.js';
 
 /** A function that builds a system from parameters, such as an experiment. */
@@ -17,3 +20,36 @@ export type ComparedProtocol = Build | System;
 
 /** The parameters that `compare` applies itself. */
 export const FAULTS = ['loss', ...NODE_FAULTS];
+
+/** A sweep keeps a system and a sample for each point, so more would exhaust the memory. */
+const MAX_POINTS = 1_000_000;
+
+/**
+ * Lists every combination of a grid's values, with the last parameter varying fastest.
+ *
+ * @throws ArgumentError if the grid is not an object, a list of values is empty, or there are more than a million points
+ * @example
+ * gridPoints({ nodes: [3, 5], loss: 0.1 })   // [{ nodes: 3, loss: 0.1 }, { nodes: 5, loss: 0.1 }]
+ */
+export function gridPoints(grid: Grid): Parameters[] {
+  checkOptionNames('A grid', grid, Object.keys(grid ?? {}));
+  const axes = Object.entries(grid).map(([name, values]) => {
+    const list = Array.isArray(values) ? (values as (number | string)[]) : [values as number | string];
+    if (list.length === 0)
+      throw new ArgumentError(`The grid has an empty list for '${name}'. Give it at least one value.`);
+    return { name, list };
+  });
+  const count = axes.reduce((product, { list }) => product * list.length, 1);
+  if (count > MAX_POINTS) {
+    const sizes = axes.flatMap(({ name, list }) =>
+      list.length > 1 ? `${formatCount(list.length)} of '${name}'` : [],
+    );
+    throw new ArgumentError(
+      `The grid has ${formatCount(count)} points, but the maximum is ${formatCount(MAX_POINTS)}. Give fewer values: it has ${formatList(sizes)}.`,
+    );
+  }
+  let points: Parameters[] = [{}];
+  for (const { name, list } of axes)
+    points = points.flatMap((point) => list.map((value) => ({ ...point, [name]: value })));
+  return points;
+}

@@ -10,7 +10,8 @@
  *   property reads the inputs from one (`captured-inputs.ts`). The grader cannot see the variables of an answer in its sandbox, so it
  *   would disagree with the notebook.
  * - Without the option `malformed`, traitors may send malformed messages (`fuzz/options.ts`, `question.ts`). A teacher's check may rely
- *   on that to fail an answer which does not validate its messages.
+ *   on that to fail an answer which does not validate its messages. `compare` and `tolerance` spare a built-in protocol that tolerates
+ *   no traitor.
  *
  * What the call itself lacks, such as inputs or a fault budget, is refused in a check too, because only its author can supply it.
  */

@@ -12,7 +12,7 @@ import { checkNumber, checkOptionNames, formatValue } from '../../util/arguments
 import { ArgumentError } from '../../util/arguments/errors.js';
 import { formatCount, formatList } from '../../util/text/format-text.js';
 import type { FaultySystem } from '../builders/build-system.js';
-import type { Build, Grid } from '../builders/grid.js';
+import { type Build, type Grid, gridPoints } from '../builders/grid.js';
 import { checkBuilder } from '../builders/random-builder.js';
 import { listVaryingSizes } from '../built-ins/default-size.js';
 import { findUnproven, printNotice } from '../built-ins/unproven-results.js';
@@ -29,8 +29,6 @@ import {
   simulatePointSteps,
 } from '../simulate/sample.js';
 import { buildPoint, checkGrid } from './build-point.js';
-
-export type { Build, Grid };
 
 /** One point of a sweep: its parameters and its sample. */
 export interface SweepPoint<Outcome extends string = string> {
@@ -271,39 +269,6 @@ export function buildSweep<Outcome extends string>(
       ? { exactAt: (parameters: Parameters) => build(parameters).exact, systemAt: build }
       : { until }),
   };
-}
-
-/** A sweep keeps a system and a sample for each point, so more would exhaust the memory. */
-const MAX_POINTS = 1_000_000;
-
-/**
- * Lists every combination of a grid's values, with the last parameter varying fastest.
- *
- * @throws ArgumentError if the grid is not an object, a list of values is empty, or there are more than a million points
- * @example
- * gridPoints({ nodes: [3, 5], loss: 0.1 })   // [{ nodes: 3, loss: 0.1 }, { nodes: 5, loss: 0.1 }]
- */
-export function gridPoints(grid: Grid): Parameters[] {
-  checkOptionNames('A grid', grid, Object.keys(grid ?? {}));
-  const axes = Object.entries(grid).map(([name, values]) => {
-    const list = Array.isArray(values) ? (values as (number | string)[]) : [values as number | string];
-    if (list.length === 0)
-      throw new ArgumentError(`The grid has an empty list for '${name}'. Give it at least one value.`);
-    return { name, list };
-  });
-  const count = axes.reduce((product, { list }) => product * list.length, 1);
-  if (count > MAX_POINTS) {
-    const sizes = axes.flatMap(({ name, list }) =>
-      list.length > 1 ? `${formatCount(list.length)} of '${name}'` : [],
-    );
-    throw new ArgumentError(
-      `The grid has ${formatCount(count)} points, but the maximum is ${formatCount(MAX_POINTS)}. Give fewer values: it has ${formatList(sizes)}.`,
-    );
-  }
-  let points: Parameters[] = [{}];
-  for (const { name, list } of axes)
-    points = points.flatMap((point) => list.map((value) => ({ ...point, [name]: value })));
-  return points;
 }
 
 /**

@@ -57,7 +57,7 @@ import { describeLongRuns } from '../simulate/check-size.js';
 import { watchOuterVariables } from '../simulate/watch-outer-variables.js';
 import { admitSystem } from '../state-space/admit-system.js';
 import { restoreProtocol } from '../state-space/restore-protocol.js';
-import { gridPoints } from '../sweep/sweep.js';
+import { gridPoints } from '../builders/grid.js';
 import { resolveGrid } from '../trials/resolve-grid.js';
 import { DEFAULT_STEPS_PER_SIZE } from '../trials/settings.js';
 import { sampleCrashes } from './sample-crashes.js';

@@ -139,7 +139,7 @@ test("exports have only the teacher's own marks until the check is repaired", as
 
 test('nbgrader is told to leave the answer to the teacher', () => {
   const request = { name: 'week', student: 'ada', notebook: JSON.parse(notebook(answer('4'))) };
-  const server = join(root, 'dist', 'grading', 'nbgrader-server.node.js');
+  const server = join(root, 'dist', 'grading', 'nbgrader', 'nbgrader-server.node.js');
   const reply = execFileSync(process.execPath, [server, createCourse(FAULTY)], {
     input: JSON.stringify(request),
     stdio: 'pipe',

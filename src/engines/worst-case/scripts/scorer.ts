@@ -43,7 +43,7 @@ export interface Scorer {
   getEffort(rates: number): Effort;
   /**
    * Runs trials of a draft at the loss rate of `setup`, and makes it the current one. Equal seeds give equal losses. As in `tolerance`,
-   * making a handler throw is no attack, so a draft that does so counts as harmless in all trials.
+   * making a handler throw is no attack, so a trial in which that happens is never counted as harm.
    *
    * @throws ProtocolError or ArgumentError if the user's code fails without any lie
    */
