@@ -404,7 +404,8 @@ function reportAsHtml(file: string, ...flags: string[]): { html: string; warning
 }
 
 test('the table of my answers counts a tick only until its answer is changed', async () => {
-  const answer = "import { check } from 'quorumlab';\ncheck.folded(() => [0, 1, 0, 1])";
+  const answer =
+    "import { check } from 'quorumlab';\ncheck.allRecorded((n, loss) => (1 - loss) ** (n * (n - 1)))";
   const file = writeNotebook(folder, 'changed.ipynb', [answer]);
   const page = await lab.open(file, { kernel: 'shared' });
   const exportTotal = async (): Promise<string | undefined> => {
@@ -412,9 +413,9 @@ test('the table of my answers counts a tick only until its answer is changed', a
     return /Total.*?(\d+ of \d+)/s.exec(reportAsHtml(file, '--answers').html)?.[1];
   };
   await run(page, 0);
-  expect(await exportTotal()).toBe('1 of 1');
-  await cellAt(page, 0).locator('.cm-content').fill(answer.replace('0, 1]', '1, 1]'));
-  expect(await exportTotal()).toBe('0 of 1');
+  expect(await exportTotal()).toBe('2 of 2');
+  await cellAt(page, 0).locator('.cm-content').fill(answer.replace('n - 1', 'n + 1'));
+  expect(await exportTotal()).toBe('0 of 2');
 });
 
 test('a report of a file that was saved while its last cell ran warns, and has no placeholder', async () => {

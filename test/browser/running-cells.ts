@@ -35,7 +35,8 @@ export function describeRunningCells(getPage: () => Page, reportEntry: string): 
     const page = getPage();
     // Under another name, and queued before the tick exists.
     const tally = "import { myPoints as tally } from 'quorumlab';\ntally()";
-    const answer = "import { check } from 'quorumlab';\ncheck.folded(() => [0, 1, 0, 1])";
+    const answer =
+      "import { check } from 'quorumlab';\ncheck.allRecorded((n, loss) => (1 - loss) ** (n * (n - 1)))";
     const readTotal = async (index: number): Promise<number> => {
       const total = outputs(page, index).locator('tr').last();
       return Number.parseFloat((await total.locator('td').nth(1).textContent()) ?? '');
@@ -44,10 +45,10 @@ export function describeRunningCells(getPage: () => Page, reportEntry: string): 
     await choose(page, 'Run', 'runmenu:run-all');
     await ended(page, 2);
     const before = await readTotal(0);
-    expect(await readTotal(2)).toBe(before + 1);
+    expect(await readTotal(2)).toBe(before + 2);
 
     await page.evaluate(
-      `${MODEL}.cells.get(1).sharedModel.setSource(${JSON.stringify(answer.replace('0, 1]', '1, 1]'))})`,
+      `${MODEL}.cells.get(1).sharedModel.setSource(${JSON.stringify(answer.replace('n - 1', 'n + 1'))})`,
     );
     await start(page, 2);
     await outputs(page, 2).filter({ hasText: '(out of date)' }).waitFor();
