@@ -238,18 +238,15 @@ export function reportWrong(mistake: { readonly message: string } | undefined, e
     : { verdict: 'known mistake', message: `${mistake.message} ${explanation}` };
 }
 
-type Argument = number | readonly number[];
-
 /** Calls a student's function at every point, and ends the check if a result is not of the `expected` kind. */
-export function tabulateAnswer<At extends readonly Argument[], Result>(
+export function tabulateAnswer<At extends readonly number[], Result>(
   name: string,
   answer: unknown,
   points: readonly At[],
   expected: string,
   isExpected: (result: unknown) => result is Result,
 ): { readonly at: At; readonly given: Result }[] {
-  // Pass a copy, since some answers sort an array.
-  const results = points.map((at) => ({ at, given: callAnswer(name, answer, ...structuredClone(at)) }));
+  const results = points.map((at) => ({ at, given: callAnswer(name, answer, ...at) }));
   return results.map(({ at, given }) => {
     if (isExpected(given)) return { at, given };
     throw wrongResult(formatCall(name, ...at), expected, given);
@@ -261,7 +258,7 @@ export const isNumber = (value: unknown): value is number =>
 export const isBoolean = (value: unknown): value is boolean => typeof value === 'boolean';
 
 /** Calls a student's function. If it throws, the feedback names the arguments. */
-export function callAnswer(name: string, answer: unknown, ...given: Argument[]): unknown {
+export function callAnswer(name: string, answer: unknown, ...given: number[]): unknown {
   try {
     return ignoreRejection((answer as (...given: unknown[]) => unknown)(...given));
   } catch (error) {
@@ -277,8 +274,8 @@ export function ignoreRejection(result: unknown): unknown {
 }
 
 /** Formats a call as source code: `quorumSize(4, 1, 0)`. */
-export const formatCall = (name: string, ...given: readonly Argument[]): string =>
-  `${name}(${given.map((one) => (typeof one === 'number' ? one : `[${one.join(', ')}]`)).join(', ')})`;
+export const formatCall = (name: string, ...given: readonly number[]): string =>
+  `${name}(${given.join(', ')})`;
 
 /** Quotes a wrong result as the student's own, since `f(3) is 5` would read as the right answer. */
 export const describeReturn = (call: string, result: string | number | boolean): string =>

@@ -22,8 +22,6 @@ export interface Variant {
   readonly acceptors: number;
   readonly acceptor: AnyRole;
   readonly pickValue: PickValue;
-  /** For each leader, the acceptors that it addresses in each phase, such as `['AB', 'BC']`. Default: all. */
-  readonly recipients?: readonly (readonly [collect: string, begin: string])[];
 }
 
 interface Leader {
@@ -42,7 +40,7 @@ const nameVariantNodes = ({ inputs, acceptors }: Variant): string[] => [
 
 function createVariantSystem(variant: Variant): System {
   const { inputs, acceptors, acceptor } = variant;
-  const leaders = inputs.map((_, id) => createLeader(variant, id));
+  const leaders = inputs.map(() => createLeader(variant));
   return system({
     nodes: inputs.length + acceptors,
     role: (id) => leaders[id] ?? acceptor,
@@ -50,16 +48,14 @@ function createVariantSystem(variant: Variant): System {
   });
 }
 
-function createLeader(variant: Variant, id: number): AnyRole {
-  const { acceptors, pickValue, recipients } = variant;
-  const names = nameVariantNodes(variant);
-  const listRecipients = (phase: 0 | 1): number[] =>
-    [...(recipients?.[id]?.[phase] ?? nameAcceptors(acceptors))].map((name) => names.indexOf(name));
+function createLeader(variant: Variant): AnyRole {
+  const { inputs, acceptors, pickValue } = variant;
+  const recipients = Array.from({ length: acceptors }, (_, i) => inputs.length + i);
   const hasQuorum = ({ replied }: Leader): boolean => replied.length > acceptors / 2;
   return machine<Leader, PaxosMessage, Value>({
     state: () => ({ phase: 'collecting', replied: [], reports: [] }),
     start(_, node) {
-      for (const to of listRecipients(0)) node.send(to, Collect(node.id + 1));
+      for (const to of recipients) node.send(to, Collect(node.id + 1));
     },
     on: {
       Last(me, { accepted }, from, node) {
@@ -68,7 +64,7 @@ function createLeader(variant: Variant, id: number): AnyRole {
         if (accepted !== null) me.reports.push(accepted);
         if (!hasQuorum(me)) return;
         const value = pickValue(me.reports, node.input);
-        for (const to of listRecipients(1)) node.send(to, Begin(node.id + 1, value));
+        for (const to of recipients) node.send(to, Begin(node.id + 1, value));
         Object.assign(me, { phase: 'proposing', replied: [], reports: [] });
       },
       Accept(me, { value }, from, node) {

@@ -46,7 +46,12 @@ const MAX_OBJECTS = 1_000;
 const LIBRARY_BUILDERS: readonly object[] = [system, machine, inRounds];
 
 /** The prototypes of plain objects and collections, from which nothing of the user's is inherited. */
-const PLAIN_PROTOTYPES: readonly unknown[] = [Object.prototype, Array.prototype, Map.prototype, Set.prototype];
+const PLAIN_PROTOTYPES: readonly unknown[] = [
+  Object.prototype,
+  Array.prototype,
+  Map.prototype,
+  Set.prototype,
+];
 
 /** Stands for the name of the function at which a search starts. */
 const HANDLER = 'handler';
@@ -118,8 +123,7 @@ export class AliasSearch {
   /** Whether a further member's name could lead from an object to a value that the search has not met. */
   private hasUnreadMember(object: object): boolean {
     // The search always meets `Object.prototype`, because every function inherits from it.
-    if (PLAIN_PROTOTYPES.includes(object) || ArrayBuffer.isView(object))
-      return false;
+    if (PLAIN_PROTOTYPES.includes(object) || ArrayBuffer.isView(object)) return false;
     // An instance inherits members, and listing those of a module throws if one is not initialized yet.
     if (!PLAIN_PROTOTYPES.includes(Object.getPrototypeOf(object))) return true;
     if (Array.isArray(object) && object.length > MAX_ENTRIES) return true;

@@ -44,6 +44,11 @@ describe('check.allRecorded (probability that a snapshot completes)', () => {
       (n, loss) => (1 - loss) ** (n - 1),
       /only the initiator's markers/,
     ],
+    [
+      'rounding',
+      (n, loss) => Number(((1 - loss) ** (n * (n - 1))).toFixed(4)),
+      /That is close.* Do not round/,
+    ],
     ['one marker per node', (n, loss) => (1 - loss) ** n, /one marker for each node/],
     ['one marker per pair of nodes', (n, loss) => (1 - loss) ** ((n * (n - 1)) / 2), /a pair has two/],
     [
