@@ -1,5 +1,5 @@
-import { declaredParameters } from '../engines/results/result-provenance.js';
 import type { Grid } from '../engines/builders/grid.js';
+import { declaredParameters } from '../engines/results/result-provenance.js';
 import { formatValue } from '../util/arguments/argument-checks.js';
 import { ArgumentError } from '../util/arguments/errors.js';
 import {

@@ -1,8 +1,8 @@
+import type { Grid } from '../engines/builders/grid.js';
 import type { UnprovenPoint } from '../engines/built-ins/unproven-results.js';
 import type { Seed } from '../engines/random/random-streams.js';
 import type { Sample } from '../engines/simulate/sample.js';
 import type { Sweep } from '../engines/sweep/sweep.js';
-import type { Grid } from '../engines/builders/grid.js';
 import type { ParameterSpec } from '../experiments/define-experiment.js';
 import { type Delay, serializeDelay } from '../model/network.js';
 import type { Parameters } from '../model/system.js';

@@ -1,8 +1,8 @@
 // @module-tag long
 import { describe, expect, test } from 'vitest';
+import { type Grid, gridPoints } from '../../src/engines/builders/grid.js';
 import { solve } from '../../src/engines/solve/solve.js';
 import { range, sweep } from '../../src/engines/sweep/sweep.js';
-import { type Grid, gridPoints } from '../../src/engines/builders/grid.js';
 import type { Experiment } from '../../src/experiments/define-experiment.js';
 import { experiments } from '../../src/experiments/registry.js';
 import { lossCurve } from '../../src/figures/charts/loss-curve.js';

@@ -13,7 +13,8 @@
  * | `reportClass` | that her file is graded, and that nothing needs a warning |
  * | `compareGrades` | that no final grade has changed |
  *
- * The warnings are in the order of the stages. What a run adds to the record stays in memory until `recordAnswers` is called.
+ * The warnings are in the order of the stages. What a run adds to the record stays in memory until `recordAnswers` is called. Only
+ * `forget` saves the record at once.
  */
 import { fingerprintFileCell } from '../../jupyter/cell-fingerprint.js';
 import { listAssignments } from '../cells/find-assignments.js';
@@ -221,6 +222,7 @@ async function settleGrades(
     inputs,
     regrade,
     withholdDoubtful: (grade) => withholdDoubtfulGrade(grade, byName.get(grade.student)),
+    warn,
   });
   // The next run can repeat a hash only if the log has the time that went into it. A row without an id is for a file, and has no hash.
   log.recordTimes(inputs.listSightings([...compared, ...grades.filter(({ id }) => id !== '')]));

@@ -1,9 +1,16 @@
 /**
  * A final grade may have been returned, so it stays while its inputs are the same: the answer, the mark, its time, and the
  * course's own checks, points and settings. The version of Quorumlab is no input.
+ *
+ * Suppose that Ada's answer got 2 points, and that a new version's stricter check would give it 0. Her file is the same, so she keeps
+ * the 2, and the teacher reads "stays 2, would be 0". With `--regrade`, or if she hands in another answer, the new result counts.
+ *
+ * If the new version has removed the check, her answer would await a mark. That is no new result to announce or to adopt, so she keeps
+ * the 2 without a notice, also with `--regrade`.
  */
 
-import { CHECK_REMOVED } from '../../assignments/retired/removed-checks.js';
+import { formatAssignment } from '../../assignments/editions/editions.js';
+import { hasRemovedCheck } from '../../assignments/retired/retired-assignments.js';
 import {
   awaitsMark,
   formatAnswerKey,
@@ -15,6 +22,7 @@ import {
 import { WRITTEN } from '../gradebook/review.js';
 import { type Basis, explainOpen, type RecordedGrade } from '../record/changed-grades.js';
 import { applyLatePenalty, type Deadlines } from '../settings/deadlines.js';
+import type { Warn } from '../text/read-text.node.js';
 import { computeShare, type GradeInputs } from './grade-inputs.node.js';
 
 export interface KeepingOptions {
@@ -24,6 +32,7 @@ export interface KeepingOptions {
   readonly regrade: boolean;
   /** Opens a grade if an upload with a similar name may change it. */
   readonly withholdDoubtful: (grade: GradebookRow) => GradebookRow;
+  readonly warn: Warn;
 }
 
 /**
@@ -36,9 +45,10 @@ export function keepFinalGrades(
   recorded: ReadonlyMap<string, RecordedGrade>,
   options: KeepingOptions,
 ): { readonly grades: GradebookRow[]; readonly kept: GradeChange[]; readonly compared: GradebookRow[] } {
-  const { deadlines, inputs, regrade, withholdDoubtful } = options;
+  const { deadlines, inputs, regrade, withholdDoubtful, warn } = options;
   const kept: GradeChange[] = [];
   const compared: GradebookRow[] = [];
+  const unverified: GradebookRow[] = [];
   const grades = computed.map((own) => {
     const grade = withholdDoubtful(own);
     const old = recorded.get(formatAnswerKey(grade));
@@ -53,22 +63,41 @@ export function keepFinalGrades(
       ? hasSameInputs({ ...grade, ...version }, points, basis, inputs)
       : mayHaveSameInputs(grade, points, old);
     if (!isSame) return grade;
-    const restored = restoreGrade({ ...own, ...version }, points, basis, deadlines);
+    const isUntimed = basis !== undefined && isStillUntimed({ ...grade, ...version }, basis, inputs);
+    const restored = restoreGrade({ ...own, ...version }, points, basis, isUntimed ? null : deadlines);
     // A notebook without a deadline was due in the run that named it.
     const wasNamed = grade.notDue && !deadlines?.due.has(grade.notebook) && points === 0;
-    // Without a check, there is no new result to announce or to adopt.
-    if (wasNamed || (lacksCheck(grade) && !grade.unmatched)) return restored;
+    if (wasNamed) return restored;
+    if (lacksCheck(grade) && !grade.unmatched) {
+      if (basis === undefined && points < grade.of) unverified.push(restored);
+      return restored;
+    }
     if (regrade) return grade;
     const { student, notebook, id, assignment } = grade;
     const after = isFinal(grade) ? grade.points : 'open';
     kept.push({ student, notebook, id, assignment, before: points, after, cause: explain(grade, restored) });
     return restored;
   });
+  if (unverified.length > 0) warn(formatUnverified(unverified));
   return { grades, kept, compared };
 }
 
-const lacksCheck = ({ review, message }: GradebookRow): boolean =>
-  (review?.automatic?.message ?? message).startsWith(CHECK_REMOVED);
+/** Whether only a mark can decide an attempt, because its check was removed. */
+const lacksCheck = ({ id, review, verdict }: GradebookRow): boolean =>
+  hasRemovedCheck(id) && (review?.automatic?.verdict ?? verdict) === 'by hand';
+
+/** Without a recorded basis or a check, nothing tells a corrected answer from the one that was graded. */
+function formatUnverified(grades: readonly GradebookRow[]): string {
+  const names = grades.map((one) => `${one.student}, ${one.notebook}, ${formatAssignment(one)}`);
+  return `These grades stay below full points, although the earlier results do not say which answer was graded, and its check was removed: ${names.join('; ')}. If a student has handed in a correction since, enter its points in overrides.csv.`;
+}
+
+/**
+ * Whether the days late were unknown when a grade became final, and still are. That can be if they cost nothing, as for a wrong answer.
+ * The basis then has 0 days, but its hash of the timing has none.
+ */
+const isStillUntimed = (grade: GradebookRow, old: Basis, inputs: GradeInputs): boolean =>
+  grade.late === undefined && Boolean(old.timing) && old.timing === inputs.findBasis(grade).timing;
 
 /** A removed check no longer picks the best of several versions, so the record must say which one has counted. */
 function findCountedVersion(
@@ -86,7 +115,8 @@ function hasSameInputs(grade: GradebookRow, points: number, old: Basis, inputs: 
   const isEquallyLate = !grade.notDue && !grade.unmatched && grade.late === old.late;
   // A worksheet with another time may put the remembered one in doubt. A run without it says nothing new.
   const isSameUpload = now.lastUpload === undefined || isSame('lastUpload');
-  const hasSameTime = isEquallyLate || (isSame('timing') && isSame('zone') && isSameUpload);
+  const hasSameTiming = isSame('timing') || isStillUntimed(grade, old, inputs);
+  const hasSameTime = isEquallyLate || (hasSameTiming && isSame('zone') && isSameUpload);
   if (!hasSameTime || !(['share', 'of', 'course', 'decisions'] as const).every(isSame)) return false;
   if (old.files === now.files) return true;
   // A new file may repair what the answer needs, such as a deleted cell of the handout.

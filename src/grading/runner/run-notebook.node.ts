@@ -70,12 +70,17 @@ function gradeWithoutCheck(grade: CellGrade, job: GradingJob, graph: DependencyG
   const used = [...graph.findDependencies(graph.cells[cell] ?? [], cell)].filter(
     ({ kind }) => kind !== 'import',
   );
-  const cells = [cell, ...used.map((one) => one.cell)].map((at) => job.cells[at] as JobCell);
-  // The record of a course's notebook also has the cells with the teacher's solutions.
-  const isStub =
-    cells.every(({ isHandout, isOnlySigned }) => isHandout || isOnlySigned) &&
-    used.some(({ uses }) => uses.has('todo'));
-  return isStub || grade.verdict === 'not started'
+  const isUnedited = (at: number): boolean => {
+    const { isHandout, isOnlySigned } = job.cells[at] as JobCell;
+    return Boolean(isHandout || isOnlySigned);
+  };
+  // The record of a course's notebook also has the cells with the teacher's solutions, so a stub must have its `todo()` too.
+  const stubs = used.filter(({ uses }) => uses.has('todo'));
+  // If the stub is in a cell above, the answer may be in any cell that the check uses.
+  const answerCells = stubs.some((one) => one.cell === cell)
+    ? [cell]
+    : [cell, ...used.map((one) => one.cell)];
+  return stubs.length > 0 && answerCells.every(isUnedited)
     ? { id, assignment, verdict: 'not started', points: 0, of, message: NOT_STARTED, cell }
     : { ...flagAnswer(grade, CHECK_REMOVED), cell };
 }

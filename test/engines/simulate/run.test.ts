@@ -1,8 +1,8 @@
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import { gridPoints } from '../../../src/engines/builders/grid.js';
 import { run } from '../../../src/engines/simulate/run.js';
 import { buildSample, countOutcomes, sample } from '../../../src/engines/simulate/sample.js';
 import { range, sweep, sweepSteps } from '../../../src/engines/sweep/sweep.js';
-import { gridPoints } from '../../../src/engines/builders/grid.js';
 import { paxosRound } from '../../../src/experiments/paxos/paxos.js';
 import { twoGenerals } from '../../../src/experiments/two-generals.js';
 import { broadcast, cancelTimer, send, setTimer } from '../../../src/model/actions.js';

@@ -7,6 +7,7 @@ import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { hasRemovedCheck, RETIRED } from '../../../src/assignments/retired/retired-assignments.js';
 import { findCheckCalls } from '../../../src/grading/cells/find-assignments.js';
 import { recordHandout } from '../../../src/grading/cells/handout-cells.node.js';
+import { findFinalPoints } from '../../../src/grading/gradebook/gradebook.js';
 import { getSource } from '../../../src/jupyter/notebook.js';
 import { called, root } from '../../cli/run-cli.js';
 import { shareGrader } from '../../support/shared-grader.js';
@@ -45,11 +46,23 @@ describe("in a course's own notebook", () => {
     ['the stub', BLANK, 'not started'],
     ['a finished answer', 'const mine = (m, l) => (1 - l) ** m;', 'by hand'],
     ['half an answer', 'const mine = (m, l) => (m === 1 ? 1 - l : todo());', 'by hand'],
+    ['an answer beside a leftover stub', 'const mine = () => 1;\nconst spare = todo();', 'by hand'],
     ['an answer with a syntax error', 'const mine = (m, l) => (1 - l ** m;', 'by hand'],
     ["the teacher's solution", SOLUTION, 'by hand'],
   ])('%s in the cell above the check is graded as its edits demand', async (_, cell, verdict) => {
     expect(await gradeSources([cell, CALL], { handouts })).toMatchObject([{ verdict, points: 0, of: 2 }]);
   });
+});
+
+test('only its own cell decides whether a stub beside its check is blank', async () => {
+  const IMPORT = "import { check, todo } from 'quorumlab';";
+  const handouts = [
+    recordHandout({ name: 'hw', cells: toCells([IMPORT, STUB]), released: toCells([IMPORT, STUB]) }),
+  ];
+  const grade = async (cell: string) =>
+    (await gradeSources([IMPORT, 'Math.seed = 1;', cell], { handouts }))[0];
+  expect(await grade(STUB)).toMatchObject({ verdict: 'not started' });
+  expect(await grade(answer('1;\nconst spare = todo()'))).toMatchObject({ verdict: 'by hand' });
 });
 
 const readGrades = (course: string, number = '4.1'): string[] =>
@@ -97,6 +110,10 @@ test('the final grades that d3982ea wrote stay, except a 0 for a stub that has b
   for (const flags of [[], ['--regrade']]) {
     const { stdout, stderr } = await called(['grade', course, '--workers', '1', ...flags]);
     expect(stdout + stderr).not.toContain('would be');
+    // The first run records which answers these points are for.
+    expect(/stay below full points.*yuki, 04-two-generals, 4\.1/.test(stdout + stderr)).toBe(
+      flags.length === 0,
+    );
     expect(readGrades(course)).toEqual(['ilse 2 kept', 'omar 1.6 kept', 'yuki 0 kept']);
     expect(readGrades(course, '4.2')).toEqual([
       'ilse 0 not started',
@@ -130,4 +147,32 @@ test('a final grade or mark for the better of two versions stays, until the answ
 
   const changed = { 'submitted/ada/second/a.ipynb': notebook([answer('2')]) };
   expect(list(await regrade(course, changed, { grader: quickGrader }))[0]?.verdict).toBe('by hand');
+});
+
+test.each([
+  ['costs nothing', 'ada_LATE_1234_56789_a.ipynb', '1 /* right */', '', 2],
+  ['cannot lower a 0', 'ada/a.ipynb', '0', ',"late":{"lostPerDay":0.1}', 0],
+])('a final grade stays if its unknown lateness %s', async (_, path, code, penalty, points) => {
+  const course = createCourse(
+    { [path]: notebook([answer(code)]) },
+    { 'course.json': `{"timeZone":"UTC","due":{"generals":"2021-02-01 12:00"}${penalty}}` },
+  );
+  for (const options of [{}, { grader: quickGrader }, { grader: quickGrader }]) {
+    const grade = (await regrade(course, {}, options)).grades.find(({ id }) => id === 'bothAttack');
+    expect([grade && findFinalPoints(grade), grade?.late]).toEqual([points, undefined]);
+  }
+});
+
+test('a final grade stays with --regrade, although a note of the student mentions its check', async () => {
+  const cells = JSON.parse(notebook([answer('1 /* right */')]));
+  cells.cells.unshift({
+    cell_type: 'markdown',
+    metadata: {},
+    source: 'I tried `check.bothAttack(mine)` first.',
+  });
+  const course = createCourse({ 'ada/a.ipynb': JSON.stringify(cells) });
+  for (const options of [{}, { grader: quickGrader, regrade: true }]) {
+    const grade = (await regrade(course, {}, options)).grades.find(({ id }) => id === 'bothAttack');
+    expect(grade && findFinalPoints(grade)).toBe(2);
+  }
 });
