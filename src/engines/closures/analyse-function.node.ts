@@ -1,3 +1,5 @@
+/* Parses a function's source for `closure-serializer.node.ts`: the text that recreates it, and the outer variables that this text needs. */
+
 import { type FreeVariables, findFreeVariables, type SyntaxNode } from '../../syntax/free-variables.js';
 import { parseFunction } from '../../syntax/parse-function.js';
 import { unwrapSource } from '../../util/side-effects/nondeterminism.js';

@@ -1,3 +1,5 @@
+/* Says which globals a serialized function may use without a copy, and finds the built-ins that this program has changed, which a worker would lack. */
+
 import { runInNewContext } from 'node:vm';
 import { unwrapSource } from '../../util/side-effects/nondeterminism.js';
 

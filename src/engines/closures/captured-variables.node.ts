@@ -1,3 +1,8 @@
+/*
+ * Reads the variables that a function captures, which JavaScript itself cannot do. For `let rounds = 3; const f = () => rounds`, the
+ * scopes of `f` include one that has `rounds: 3`. The purity checks and the serializer both start here.
+ */
+
 import { Session } from 'node:inspector';
 import { SerializationError } from './serialization-error.js';
 

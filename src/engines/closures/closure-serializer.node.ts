@@ -1,3 +1,9 @@
+/*
+ * Turns a value, usually a system with its handlers, into the source of a module that a worker can evaluate. A function becomes its
+ * own source, beside a copy of each variable that it uses. The library's exports are imported instead (`library-names.node.ts`).
+ * Whatever might not copy exactly is refused with a `SerializationError`.
+ */
+
 import { types } from 'node:util';
 import { findCombinedParts } from '../../model/compose-roles.js';
 import { findProtocolOfMachine } from '../../model/in-rounds.js';

@@ -1,3 +1,17 @@
+/*
+ * Finds a source of random numbers or of the time that a handler can reach, and that the watch would miss. The *watch*
+ * (`util/side-effects/nondeterminism.ts`) replaces `Math.random`, `Date.now` and the like by wrappers that notice a call. It misses an
+ * *alias* that was taken before, as by `const { random } = Math`, and a generator of the user's own:
+ *
+ *     let seed = 1;
+ *     const next = () => (seed = (seed * 16807) % 2147483647);
+ *     const start = () => ({ isLeader: next() % 2 === 0 });
+ *
+ * The search reads the variables that `start` captures, and so finds the *helper* `next`. The source of `next` shows that `seed` is
+ * *generated*: its new value is a scrambled form of its old one (`syntax/outer-writes.ts`). No function on the way *resets* it to an
+ * unrelated value, so `start` is reported. `find-alias.node.ts` searches for aliases, and `purity/refuse-generators.ts` throws the error.
+ */
+
 import { removeScopePrefix } from '../../util/cells/cell-scope.js';
 import { getSourceKind, runUnwatched, type SourceKind } from '../../util/side-effects/nondeterminism.js';
 import {
@@ -21,7 +35,7 @@ export interface FoundGenerator {
   readonly description: string;
 }
 
-/** Helpers that lead to no assignment to an outer variable, and to no variable of a cell, which a later cell could redefine. */
+/** Helpers that lead to no assignment to an outer variable, and to no variable of a notebook's cell, which a later cell could redefine. */
 const harmless = new WeakSet<object>();
 
 let reads = 0;
@@ -30,7 +44,8 @@ let reads = 0;
 export const countReads = (): number => reads;
 
 /**
- * Searches the handlers, and the functions that they refer to, for an unwatched source of nondeterminism. The sources must be wrapped.
+ * Searches the handlers, and the functions that they refer to, for an unwatched source of nondeterminism. The watch must be on,
+ * so that only an alias is still the original function.
  *
  * @param start the role's own `start`, which leads to what its wrappers add, such as the lies of a traitor
  * @param captured what the searches of a system's other roles have read. Roles share most of their helpers, and asking V8 is the slowest step.
@@ -104,7 +119,7 @@ function searchHandler(
   return { kind: 'random', description: `a random number generator whose state, \`${seed}\`, is outside it` };
 }
 
-/** It is recognized by its name, because it may belong to another copy of the library. */
+/** The library passes to `runUnwatched` what may use a clock, so the arguments of such a call are not searched. It is recognized by its name, because it may belong to another copy of the library. */
 const isExemption = (helper: object): boolean => readMember(helper, 'name')[0] === runUnwatched.name;
 
 function describeAlias({ name, path, helper }: Alias): Source {

@@ -1,3 +1,5 @@
+/* Recognizes the library's own exports, which the serializer imports instead of copying, and which the search for generators skips. */
+
 import { createRequire } from 'node:module';
 import { fileURLToPath } from 'node:url';
 import { isObject } from './builtins.node.js';

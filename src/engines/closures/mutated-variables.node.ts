@@ -1,3 +1,8 @@
+/*
+ * Finds the outer variables in which a property may keep state, such as `seen` in `({ nodes }) => (seen ||= nodes[0].crashed)`.
+ * `explore/diagnostics/purity-monitor.ts` warns of them.
+ */
+
 import type { AnyNode } from 'acorn';
 import { findFreeVariables, type SyntaxNode } from '../../syntax/free-variables.js';
 import { findModifiedByCall } from '../../syntax/mutations.js';

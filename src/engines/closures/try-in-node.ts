@@ -1,3 +1,5 @@
+/* The way into this folder's `*.node.ts` files, for code that must also run in a web page. */
+
 import { SerializationError } from './serialization-error.js';
 
 /** A missing module is no error at run time, so a test loads each of these. The paths are relative to this file. */

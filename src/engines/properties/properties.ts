@@ -133,8 +133,8 @@ function markDecisionsOnly(property: Property): Property {
   return Object.freeze(Object.defineProperty({ ...property }, 'sees', { value: 'decisions' }));
 }
 
-/** Whether a property is a built-in one, whose answer changes only when a node decides, crashes or recovers. */
-export const judgesOutcomes = ({ holds }: Property): boolean =>
+/** Whether a property is a built-in one, whose answer changes only when a node decides, crashes or recovers. Many shortcuts rely on that. */
+export const hasBuiltInPredicate = ({ holds }: Property): boolean =>
   decisionPredicates.has(holds) ||
   [termination, totality, survivorAgreement].some((one) => one.holds === holds);
 

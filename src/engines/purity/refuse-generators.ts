@@ -45,13 +45,14 @@ export function refuseGenerators({ roles }: System): void {
       continue;
     }
     const [analyses, reads] = [countAnalyses(), countReads()];
-    // Inside a scope the sources are wrapped, so only true aliases are still the originals.
+    // `runMuted` wraps the built-in sources, so only true aliases are still the originals.
     const found = tryInNode(() => runMuted(() => findGenerator(functions, role.start, captured)));
     if (found) {
       const { name } = handlers[found.index] as NamedHandler;
       throw new ProtocolError(node, name, describeNondeterminism(`uses ${found.description}`, found.kind));
     }
     if (inspections.size === 0) queueMicrotask(forgetInspections);
+    // The search has had to parse a function, so this call site has new code, and gets a new budget.
     if (countAnalyses() !== analyses) spent.roles = spent.reads = 0;
     // Functions that an earlier role shares cost no reads. Charge at least the handlers, or the budget might never run out.
     const cost = Math.max(countReads() - reads, functions.length);

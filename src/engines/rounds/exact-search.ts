@@ -27,7 +27,7 @@ import {
 import type { FuzzVerdict } from '../fuzz/fuzz.js';
 import { type Paced, resumeWithin } from '../fuzz/pacer.js';
 import { buildEnd } from '../properties/end-state.js';
-import { isAgreement, judgesOutcomes, type Property, validity } from '../properties/properties.js';
+import { hasBuiltInPredicate, isAgreement, type Property, validity } from '../properties/properties.js';
 import { isTrueOf } from '../question/criterion.js';
 import { takesInput } from '../question/input-values.js';
 import type { Problem, TimedModel } from '../question/problem.js';
@@ -254,7 +254,7 @@ function checkProvable({ system, properties, timed }: Problem, { hasSecondDecisi
   if (timed?.triesOneInput) throw new NoProof('there is only one input');
   if (hasSecondDecision) throw new NoProof('a node decides two different values');
   const unstarted = buildEnd(system, Array(system.nodes).fill(UNSTARTED));
-  for (const property of properties.filter((one) => !judgesOutcomes(one))) {
+  for (const property of properties.filter((one) => !hasBuiltInPredicate(one))) {
     if (new PurityMonitor(property).findWarning() !== null)
       throw new NoProof(`the property '${property.name}' keeps state between calls`);
     if (property.kind === 'eventually' && !property.isFinal && isTrueOf(property, unstarted, system))
@@ -308,7 +308,7 @@ function listInputs(
   budget: WorkBudget,
 ): Value[][] {
   const { values } = timed as TimedModel;
-  const variesTraitors = properties.some((one) => !judgesOutcomes(one) || one.holds === validity.holds);
+  const variesTraitors = properties.some((one) => !hasBuiltInPredicate(one) || one.holds === validity.holds);
   const choices = system.inputs.map((input, node) => {
     if (values === null || !takesInput(system, node)) return [input];
     return traitors.includes(node) && !variesTraitors ? values.slice(0, 1) : values;

@@ -5,7 +5,12 @@
 import type { Local } from '../../model/step/local-step.js';
 import type { End, NodeEnd, System } from '../../model/system.js';
 import { deepEqual } from '../../model/values/value.js';
-import { evaluatePredicate, isAgreement, judgesOutcomes, type Property } from '../properties/properties.js';
+import {
+  evaluatePredicate,
+  hasBuiltInPredicate,
+  isAgreement,
+  type Property,
+} from '../properties/properties.js';
 import { isExcused } from '../question/criterion.js';
 import { NoProof } from '../question/round-model.js';
 import { isCrashed, type State } from './crashed-states.js';
@@ -127,7 +132,7 @@ export class WorldJudge {
       this.tables.set(property, table);
     }
     for (const record of table.records) record.reached = 0n;
-    if (judgesOutcomes(property)) this.decisionReaders.add(property);
+    if (hasBuiltInPredicate(property)) this.decisionReaders.add(property);
     const allInputs = (1n << BigInt(systems.length)) - 1n;
     return { property, watcher, table, systems, shownSystems: [], allInputs, records: [] };
   }
@@ -171,7 +176,7 @@ export class WorldJudge {
 
   private evaluate({ property, watcher }: Pass, { loyal, moments }: ReachedEnd, system: System): boolean {
     const hasCrashes = loyal.some(isCrashed);
-    const isBuiltIn = judgesOutcomes(property);
+    const isBuiltIn = hasBuiltInPredicate(property);
     const nodeCount = system.nodes;
     const holdsWith = (locals: readonly Local[]): boolean => {
       this.budget.spend(COST.property);
@@ -231,7 +236,8 @@ export class WorldJudge {
  */
 function needsMoments(property: Property): boolean {
   // A built-in safety property stays violated, so the end shows its verdict.
-  const staysViolated = isAgreement(property) || (judgesOutcomes(property) && property.sees === 'decisions');
+  const staysViolated =
+    isAgreement(property) || (hasBuiltInPredicate(property) && property.sees === 'decisions');
   return property.kind === 'always' && !staysViolated;
 }
 

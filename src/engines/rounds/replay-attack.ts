@@ -9,7 +9,7 @@ import { findModelMistake } from '../fuzz/diagnostics/explain-violation.js';
 import type { FuzzVerdict } from '../fuzz/fuzz.js';
 import { attackRecords, type RoundCrash } from '../fuzz/timed/attack-record.js';
 import { callOutcome, callPredicate, evaluateOutcomes } from '../properties/end-state.js';
-import { evaluatePredicate, judgesOutcomes, type Property } from '../properties/properties.js';
+import { evaluatePredicate, hasBuiltInPredicate, type Property } from '../properties/properties.js';
 import { isExcused } from '../question/criterion.js';
 import type { Condition } from '../question/record.js';
 import { NoProof, type RoundProblem } from '../question/round-model.js';
@@ -101,7 +101,8 @@ export function replayAttack(posed: RoundProblem, attack: RoundAttack, steps: nu
   const moves = timed.map(({ move }) => move);
   const times = timed.map(({ time }) => time);
   // The search has seen only the end of the run, whereas it is enough for `eventually` to hold at some moment.
-  const mayHoldEarlier = property.kind === 'eventually' && !property.isFinal && !judgesOutcomes(property);
+  const mayHoldEarlier =
+    property.kind === 'eventually' && !property.isFinal && !hasBuiltInPredicate(property);
   if (mayHoldEarlier && holdsOnce(system, property, moves))
     throw new NoProof(`the property '${property.name}' holds only in the middle of a run`);
   const run =

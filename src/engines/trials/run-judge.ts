@@ -14,7 +14,7 @@ import { measureDeclaredLength } from '../../model/in-rounds.js';
 import type { End, NodeEnd, System } from '../../model/system.js';
 import { ArgumentError } from '../../util/arguments/errors.js';
 import { markStoppedNodes } from '../faults/faulty-nodes.js';
-import { evaluatePredicate, judgesOutcomes } from '../properties/properties.js';
+import { evaluatePredicate, hasBuiltInPredicate } from '../properties/properties.js';
 import { judgeEnd, type Verdict } from '../question/criterion.js';
 import type { Criterion } from '../question/record.js';
 import { RunProgress } from './run-progress.js';
@@ -76,7 +76,7 @@ export class RunJudge {
     this.setup = setup;
     this.system = system;
     this.progress = new RunProgress(criterion, system);
-    this.readsStates = !criterion.properties.every(judgesOutcomes) || setup.watch !== undefined;
+    this.readsStates = !criterion.properties.every(hasBuiltInPredicate) || setup.watch !== undefined;
     this.needsStates =
       this.readsStates ||
       (horizon !== null && Object.keys({ ...system.outcomes, ...system.measures }).length > 0);

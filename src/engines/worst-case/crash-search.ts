@@ -18,7 +18,7 @@ import { deepEqual, type Value } from '../../model/values/value.js';
 import { listLiveNodes } from '../faults/faulty-nodes.js';
 import { mayFailTogether } from '../faults/suspects.js';
 import { MIN_SYNCHRONOUS_RUNS } from '../fuzz/diagnostics/caveats.js';
-import { judgesOutcomes } from '../properties/properties.js';
+import { hasBuiltInPredicate } from '../properties/properties.js';
 import { fillInputs, takesInput } from '../question/input-values.js';
 import { Random } from '../random/random.js';
 import type { CrashPoint, Stop } from '../simulate/crashing-simulation.js';
@@ -120,7 +120,7 @@ function listChainStarts(
 
 /** Such a criterion gains nothing from a crash just after a decision: one at the node's next point, or none, is as harmful. */
 const hasStandardCriterion = ({ criterion: { source, properties, safety } }: Setup): boolean =>
-  source === 'built-in' || [...properties, ...safety].every(judgesOutcomes);
+  source === 'built-in' || [...properties, ...safety].every(hasBuiltInPredicate);
 
 /**
  * Whether all messages arrive once, in the order of their sending. A crash then cannot change the state in which a node receives the

@@ -1,7 +1,11 @@
 /* Turns the arguments of `play`, or an attack, into a game in rounds. */
 
 import { attackRecords } from '../../engines/fuzz/timed/attack-record.js';
-import { BUILT_IN_PROPERTIES, checkProperties, judgesOutcomes } from '../../engines/properties/properties.js';
+import {
+  BUILT_IN_PROPERTIES,
+  checkProperties,
+  hasBuiltInPredicate,
+} from '../../engines/properties/properties.js';
 import { isInRounds, NoProof } from '../../engines/question/round-model.js';
 import { runSystems } from '../../engines/results/result-provenance.js';
 import type { Run } from '../../engines/results/run-record.js';
@@ -136,7 +140,7 @@ export function playAttackOnTable(run: Run, options: PlayOptions, original: () =
 
   const problem = {
     ...posed.problem,
-    ...(properties && { properties, judgesOnlyOutcomes: properties.every(judgesOutcomes) }),
+    ...(properties && { properties, judgesOnlyOutcomes: properties.every(hasBuiltInPredicate) }),
   };
   const question = posed.question && {
     ...posed.question,

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { Pacer } from '../../../src/engines/fuzz/pacer.js';
 import { Arena } from '../../../src/engines/fuzz/timed/arena.js';
-import { judgesOutcomes } from '../../../src/engines/properties/properties.js';
+import { hasBuiltInPredicate } from '../../../src/engines/properties/properties.js';
 import { Random } from '../../../src/engines/random/random.js';
 import { createProblem } from '../../../src/engines/trials/attack-trials.js';
 import { setUp } from '../../../src/engines/trials/set-up.js';
@@ -129,7 +129,7 @@ test.each<[string, System]>([
   const { vocabulary } = writer;
   writer.mayLie = true;
   const planned = drain(recordAttacks(10));
-  const showsStates = !lossless.criterion.properties.every(judgesOutcomes);
+  const showsStates = !lossless.criterion.properties.every(hasBuiltInPredicate);
   const options = { until: Infinity, hasOddLies: true, showsStates };
   const model = new Lockstep(cached.arena, vocabulary, options, random);
   const [replayed, fresh] = [new StoredRuns(model, 1), new StoredRuns(model, 1)];

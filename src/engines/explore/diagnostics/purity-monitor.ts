@@ -5,6 +5,8 @@
  * Comparing answers is not enough: a predicate that has latched onto "true" repeats it for ever. But a pure function
  * also reads the same fields of the same state each time. For example, `({ nodes }) => (seen ||= nodes[0].crashed)`
  * reads `crashed` at first, and no longer does once the outer variable `seen` is true.
+ *
+ * The records also tell `vacuity.ts` and fuzz's `caveats.ts` whether a predicate was ever true, and what it has read.
  */
 import type { End, System } from '../../../model/system.js';
 import { ArgumentError } from '../../../util/arguments/errors.js';

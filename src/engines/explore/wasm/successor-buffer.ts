@@ -1,4 +1,18 @@
-// Buffers successors, so that many can be looked up at once.
+/*
+ * Buffers successors, so that many can be looked up at once. A look-up in the index of visited states mostly waits for the memory, and
+ * the processor can overlap such waits only within one loop.
+ *
+ * `successors.ts` calls `pushState` for each successor, and `expand-states.ts` calls `flush` once a few hundred are pending. If two
+ * messages can arrive in either order, both orders push the same state. `flush` stores the first, and drops the second.
+ *
+ * - A state takes STATE bytes. `a` and `b` are its first two words, and the rest is read from an address (`packed-state.ts`).
+ * - `buffer()`, `hashes()`, `base()` and `next()` are addresses in this thread's memory (`thread-memory.ts`). Entry i of the buffer
+ *   is at `buffer() + i * STATE`, and its hash at `hashes() + 8 * i`.
+ * - A state's *sleep set* has the events that need not be tried from it (`../reduction/sleep-sets.ts`). `asleep` is the offset of that
+ *   set in their table, which is 8 times its number.
+ * - SHARED is set at compile time if threads share the memory.
+ * - A search that has filled one WebAssembly memory goes on in another. *Older* states are those of the full ones.
+ */
 
 import { dropOlder, canonicalise } from './host-imports';
 import { add, found, contains, numbers, SHARE, states, used } from './state-set';
@@ -17,7 +31,7 @@ export function setCount(from: u32): void { transitionCount = from; }
 /** 1 if the properties must be evaluated on the states being buffered. */
 export let needsCheck: u64 = 0;
 export function setNeedsCheck(wanted: u64): void { needsCheck = wanted; }
-/** The low bits of a hash are otherwise unused. They hold `needsCheck` and the sleep set. */
+/** The low bits of a hash are otherwise unused. Bit 0 holds `needsCheck`, and the next 16 the number of the sleep set. */
 const MARKS: u64 = (1 << 17) - 1;
 
 /** Buffers a state with its sleep set. */
@@ -85,9 +99,9 @@ function dropKnown(all: u32): u32 {
 }
 /** Drops all known states, from a buffer that was copied from another memory. */
 export function dropAllKnown(all: u32): u32 {
-  const capacity = dropKnown(all);
+  const candidates = dropKnown(all);
   let open: u32 = 0;
-  for (let i: u32 = 0; i < capacity; i++) {
+  for (let i: u32 = 0; i < candidates; i++) {
     const at = buffer() + i * STATE, h = load<u64>(hashes() + (i << 3));
     if (contains(at, h)) continue;
     put(buffer() + open * STATE, load<u64>(at), second(at), at);
@@ -101,6 +115,7 @@ let areKnown = false;
 export function flush(): bool {
   const all = pending, before = found;
   if (!seeking && areKnown) dropRecent();
+  // Under symmetry, one state stands for all its renamings. It is found by sorting the nodes here, or else by JavaScript.
   if (symmetric) {
     if (symmetric == BY_STRIPS) {
       for (let i: u32 = 0; i < pending; i++) if (sortNodes(buffer() + i * STATE)) rehash(i, i + 1);
@@ -112,9 +127,10 @@ export function flush(): bool {
   if (seeking) return checkForGoal();
   filtered = pending;
   if (SHARED) {
-    // Only one thread grows the memory, while the others wait.
+    // Only one thread grows the memory, while the others wait. A thread reserves SHARE state numbers at a time.
     if (load<u32>(numbers) + pending + SHARE > room) return false;
   } else while (used + pending > room) if (!grow()) return false;
+  // `open` counts the states that may still be new. `add` decides for each.
   let open = pending;
   if (areKnown) open = dropKnown(open);
   else prefetch(hashes(), open);
@@ -128,8 +144,8 @@ export function flush(): bool {
 @inline export function hasRoom(): bool { return pending < CAPACITY - 8 || flush(); }
 
 /** Stores states that JavaScript wrote into the buffer, with empty sleep sets. */
-export function insert(all: u32, hasQuestions: bool): bool {
-  for (let i: u32 = 0; i < all; i++) store<u64>(hashes() + (i << 3), u64(hasQuestions && checkMode > 0));
+export function insert(all: u32, reportsStates: bool): bool {
+  for (let i: u32 = 0; i < all; i++) store<u64>(hashes() + (i << 3), u64(reportsStates && checkMode > 0));
   rehash(0, all);
   pending = filtered = all;
   return flush();

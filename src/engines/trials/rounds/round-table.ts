@@ -1,12 +1,13 @@
 /*
- * Runs trials of a protocol from `inRounds` a round at a time, through a table from a node's state and what it hears to its next
- * state. It draws the same random numbers as a `Simulation`, so a trial has the same result on both paths. It does not handle plans,
- * crashes during a run, or a network on which a message can arrive after its round.
+ * Runs the trials of `compare` for a protocol from `inRounds` a round at a time, through a table from a node's state and what it hears
+ * to its next state. It draws the same random numbers as a `Simulation`, so a trial has the same result on both paths. It does not handle plans,
+ * crashes during a run, or a network on which a message can arrive after its round. `../scenario.ts` defines casts, scripts and plans.
  *
  * The subclass in `round-trials.ts` computes the entries of the table. test/engines/compare/round-table.test.ts compares it with the
  * event loop that it replaces.
  *
  * The key of an entry has one digit for each sender: the position of its value in the round's alphabet, or 0 if nothing arrived.
+ * If the values are 'yes' and 'no', a node that hears 'no' from node 0, nothing from node 1 and 'yes' from node 2 has the digits 2, 0, 1.
  */
 import type { RoundState } from '../../../model/in-rounds.js';
 import type { Network } from '../../../model/network.js';
@@ -98,7 +99,7 @@ export abstract class RoundTable<Source, Result> {
   private readonly states: TableState<Source>[][];
   /** The nodes that are down throughout. */
   protected readonly down: readonly number[];
-  /** By round and sender, the place value of a digit. A last one is greater than every key without lies. */
+  /** By round and sender, the place value of a digit. Each round has one more value at its end, which exceeds every key without lies. */
   protected readonly places: readonly (readonly number[])[];
   private known = new WeakMap<object, TableState<Source>>();
   private readonly decisionNumbers = new Map<string, number>();

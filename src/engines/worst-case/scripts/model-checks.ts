@@ -10,7 +10,7 @@
  */
 import { longestDelay } from '../../../model/network.js';
 import type { Arena, Cast } from '../../fuzz/timed/arena.js';
-import { judgesOutcomes } from '../../properties/properties.js';
+import { hasBuiltInPredicate } from '../../properties/properties.js';
 import type { Random } from '../../random/random.js';
 import { isUserError } from '../../shrink/goals.js';
 import type { Setup } from '../../trials/set-up.js';
@@ -50,7 +50,7 @@ export function tryCreateStoredRuns(request: ModelRequest, random: Random): Stor
   const { lossless, arena, words, hasOddLies, budgetFactor } = request;
   const { system, criterion } = lossless;
   // The built-in properties read only the decisions.
-  const showsStates = ![...criterion.properties, ...criterion.safety].every(judgesOutcomes);
+  const showsStates = ![...criterion.properties, ...criterion.safety].every(hasBuiltInPredicate);
   const options = { until: system.until ?? Infinity, hasOddLies, showsStates };
   try {
     const model = new Lockstep(arena, words.writer.vocabulary, options, random);
