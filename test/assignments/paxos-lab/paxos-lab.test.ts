@@ -123,15 +123,15 @@ test('the grader returns the same verdicts as the notebook check', async () => {
 
 const WARM_UP_CELL = `import { check } from 'quorumlab';
 const endless = role({ start() { for (;;); }, on: { Request: (me) => me } });
-const answer = (nodes: number) => Math.floor(nodes / 2) + 1;
+const countMarkers = (nodes: number) => nodes * (nodes - 1);
 check.warmUpBasic(endless);`;
 
 test('the grader skips a warm-up without points, but keeps the definitions of its cell', async () => {
   const cells = [
     importAll + WARM_UP_CELL,
-    'check.isQuorum((votes: number, nodes: number) => votes >= answer(nodes));',
+    'check.allRecorded((nodes: number, loss: number) => (1 - loss) ** countMarkers(nodes));',
   ];
-  expect(await gradeSources(cells)).toMatchObject([{ id: 'isQuorum', verdict: 'right' }]);
+  expect(await gradeSources(cells)).toMatchObject([{ id: 'allRecorded', verdict: 'right' }]);
 });
 
 test('the grader runs a warm-up to which the course gives points', async () => {
