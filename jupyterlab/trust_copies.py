@@ -1,7 +1,7 @@
 """Signs a copy in work/ as JupyterLab opens it, if trusting it enables nothing that is not trusted already.
 
 The server checks and signs the very notebook that it is about to send, so the file cannot change in between.
-docs/architecture.md describes the rule.
+docs/contributing/architecture.md describes the rule.
 """
 
 import hashlib

@@ -15,7 +15,7 @@ const needed = manifest.engines.node.replace('>=', '');
 if (parseVersion(process.versions.node) < parseVersion(needed)) {
   fail(
     `quorumlab-kernel needs Node ${needed} or later; this is ${process.versions.node}, in ${process.execPath}. ` +
-      'Upgrade Node, or install the kernel as a Python wheel, which includes Node (see docs/jupyter.md).',
+      'Upgrade Node, or install the kernel as a Python wheel, which includes Node (see docs/administration/jupyter.md).',
   );
 }
 const [command, ...rest] = process.argv.slice(2);

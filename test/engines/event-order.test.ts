@@ -1,4 +1,4 @@
-/** `run` and `solve` are separate engines. Both must follow "The order of events" in docs/architecture.md. */
+/** `run` and `solve` are separate engines. Both must follow "The order of events" in docs/contributing/architecture.md. */
 import { describe, expect, test } from 'vitest';
 import { run, solve } from '../../src/engines/index.js';
 import {

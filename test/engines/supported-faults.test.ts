@@ -186,5 +186,5 @@ test('the manual prints the table', () => {
     ...OPTIONS.map((option) => [`\`${option}\``, ...ENGINES.map((engine) => formatEntry(engine, option))]),
   ];
   const table = rows.map((row) => `| ${row.join(' | ')} |`).join('\n');
-  expect(readPage('docs/protocol.md').replaceAll('\r\n', '\n')).toContain(table);
+  expect(readPage('docs/faults.md').replaceAll('\r\n', '\n')).toContain(table);
 });

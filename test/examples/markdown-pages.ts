@@ -9,7 +9,7 @@ export const repository = resolve(import.meta.dirname, '..', '..');
 export const pages: readonly string[] = globSync(
   [
     '*.md',
-    'docs/*.md',
+    'docs/{,administration/,contributing/}*.md',
     'docs/api/core.md',
     '{bench,data,examples,export,jupyterlab,kernel,notebooks,scripts,src,test,test/stored,web}/README.md',
   ],

@@ -1,4 +1,4 @@
-/** Static analysis of code cells. docs/jupyter.md explains the rules for plain tslab. */
+/** Static analysis of code cells. docs/administration/jupyter.md explains the rules for plain tslab. */
 import { parse } from 'acorn';
 import { analyze } from 'eslint-scope';
 import { transform } from 'sucrase';

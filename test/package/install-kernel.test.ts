@@ -1,4 +1,4 @@
-/** The kernel installed by the commands of docs/jupyter.md, for a Jupyter that knows nothing of this repository. */
+/** The kernel installed by the commands of docs/administration/jupyter.md, for a Jupyter that knows nothing of this repository. */
 // @module-tag install
 import { execFile } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
@@ -77,7 +77,7 @@ function runCells(cwd: string, sources: readonly string[], name = 'typescript'):
 
 describe('the kernel installed with pip', () => {
   beforeAll(async () => {
-    await terminal.run(readCommands('docs/jupyter.md', 'Install with pip'), clone, variables);
+    await terminal.run(readCommands('docs/administration/jupyter.md', 'Install with pip'), clone, variables);
   });
   afterAll(() => terminal.run(['pip uninstall --yes quorumlab-kernel'], folder, variables));
 
@@ -112,7 +112,7 @@ describe('the kernel installed with pip', () => {
 describe('the kernel installed with npx', () => {
   beforeAll(async () => {
     const cache = join(folder, 'cache');
-    const commands = readCommands('docs/jupyter.md', 'Install with npx');
+    const commands = readCommands('docs/administration/jupyter.md', 'Install with npx');
     await terminal.run(commands, clone, { ...variables, npm_config_cache: cache });
     // The kernel must outlive npx's cache.
     rmSync(cache, { recursive: true });
@@ -151,14 +151,14 @@ describe('the kernel installed with npx', () => {
 test.runIf(process.platform === 'linux')(
   'the JupyterHub kernelspec still provides the library after a second kernel is installed',
   async () => {
-    const commands = readCommands('docs/site.md', 'On a JupyterHub');
+    const commands = readCommands('docs/administration/hosting.md', 'On a JupyterHub');
     await terminal.run(
       commands.map((line) => line.replace('/opt/tljh/user', '../environment')),
       clone,
       variables,
     );
     const hub = join(environment, 'share', 'jupyter');
-    await terminal.run(readCommands('docs/jupyter.md', 'Commands'), clone, { JUPYTER_DATA_DIR: hub });
+    await terminal.run(readCommands('docs/administration/jupyter.md', 'Commands'), clone, { JUPYTER_DATA_DIR: hub });
 
     const readSpec = (name: string) =>
       JSON.parse(readFileSync(join(hub, 'kernels', name, 'kernel.json'), 'utf8'));

@@ -120,14 +120,14 @@ test.each([
   expect(findUpwardImports(file, `${code}\n${planted}`)).toEqual([target]);
 });
 
-test('the diagram of docs/architecture.md shows the layers, from the top down', () => {
-  const page = readFileSync(join(src, '..', 'docs', 'architecture.md'), 'utf8');
+test('the diagram of docs/contributing/architecture.md shows the layers, from the top down', () => {
+  const page = readFileSync(join(src, '..', 'docs', 'contributing', 'architecture.md'), 'utf8');
   const shown = [...page.matchAll(/^[ │]*│ {3}([\w-]+) /gm)].map(([, layer]) => layer);
   expect(shown).toEqual(names.toReversed());
 });
 
-test('docs/architecture.md shows the folders of the engines, from the top down', () => {
-  const page = readFileSync(join(src, '..', 'docs', 'architecture.md'), 'utf8');
+test('docs/contributing/architecture.md shows the folders of the engines, from the top down', () => {
+  const page = readFileSync(join(src, '..', 'docs', 'contributing', 'architecture.md'), 'utf8');
   const [, picture = ''] = /## The folders of the engines.*?```(.*?)```/s.exec(page) ?? [];
   expect(picture.match(/^[\w-]+/gm)).toEqual(FOLDERS.engines?.toReversed());
 });

@@ -230,16 +230,16 @@ export function describeReadingEdition(getSite: () => Site, isLong: boolean): vo
 
     test('a button copies an example of the manual', async () => {
       await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
-      await visit('docs/site.html');
+      await visit('docs/administration/hosting.html');
       await page.getByRole('button', { name: 'Copy code' }).first().click();
       await page.locator('button.copied').waitFor();
       const [, example = ''] =
-        /```\n(.*?)\n *```/s.exec(readFileSync(join(root, 'docs/site.md'), 'utf8')) ?? [];
+        /```\n(.*?)\n *```/s.exec(readFileSync(join(root, 'docs/administration/hosting.md'), 'utf8')) ?? [];
       expect(await page.evaluate('navigator.clipboard.readText()')).toBe(example.replace(/^ +/gm, ''));
     });
 
     test('the copy button covers no code, on a laptop or a phone', async () => {
-      await visit('docs/site.html');
+      await visit('docs/administration/hosting.html');
       for (const viewport of [LAPTOP, PHONE]) {
         await page.setViewportSize(viewport);
         const gaps = await page.$$eval('pre.code', (blocks) =>
@@ -254,7 +254,7 @@ export function describeReadingEdition(getSite: () => Site, isLong: boolean): vo
     });
 
     test("search lists the student guide first, and still finds a teacher's page", async () => {
-      await visit('docs/site.html');
+      await visit('docs/administration/hosting.html');
       await page.keyboard.press('Control+k');
       const first = page.locator('.VPLocalSearchBox a.result').first();
       for (const [query, address] of [
@@ -305,7 +305,7 @@ export function describeReadingEdition(getSite: () => Site, isLong: boolean): vo
 
     const light = (address: string) => ({ address, viewport: DESKTOP, scheme: 'light' }) as const;
     const dark = (address: string) => ({ address, viewport: PHONE, scheme: 'dark' }) as const;
-    const all = ['index.html', 'docs/site.html', ...chapters.map(({ address }) => address)];
+    const all = ['index.html', 'docs/administration/hosting.html', ...chapters.map(({ address }) => address)];
     // Chapter 10 is the shortest one with a game and a step slider.
     const audits = isLong
       ? [...all.map(light), ...all.map(dark)]

@@ -1,6 +1,6 @@
 import type { Edition } from './released-editions.js';
 
-/** The assignments of today's notebooks, in the order in which they appear. docs/extending.md says how to change them. */
+/** The assignments of today's notebooks, in the order in which they appear. docs/contributing/extending.md says how to change them. */
 export const CURRENT_EDITION: Edition = {
   '0-one-sitting': {
     clusterPlan: 'S.1',

@@ -1,6 +1,6 @@
 /*
  * Chooses for each sampled trial whether its machines run in place, or on the checked path. "Machines in place" in
- * docs/architecture.md has the rules, and the reasons for them.
+ * docs/contributing/architecture.md has the rules, and the reasons for them.
  */
 import { listSystemMachines, type SystemMachines } from '../../model/fast-paths/plain-machines.js';
 import type { System } from '../../model/system.js';

@@ -1,7 +1,7 @@
 /*
  * Runs a trial *in place*: the handlers change the nodes' states directly, without the step cache and the checks of the slower *checked
  * path*. This file detects what makes the result of a single trial unreliable. `audited-simulation.ts` catches the rest, by repeating
- * some trials on the checked path. See "Machines in place" in docs/architecture.md.
+ * some trials on the checked path. See "Machines in place" in docs/contributing/architecture.md.
  */
 import {
   listFunctions,

@@ -1,7 +1,7 @@
 /*
  * A simulation in which machines run *in place*: a handler changes its node's one state directly, and its effects take
  * place at once. `in-place-runner.ts` runs sampled trials on it. Any error abandons the trial, which
- * `AuditedSimulation` then repeats with all checks. See "Machines in place" in docs/architecture.md.
+ * `AuditedSimulation` then repeats with all checks. See "Machines in place" in docs/contributing/architecture.md.
  *
  * The base class knows states and events only by their numbers in the step cache, so this uses the cache to number
  * them, but stores no steps. Each node keeps one number for its changing state. A message in flight borrows a *slot*,

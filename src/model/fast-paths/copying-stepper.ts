@@ -16,7 +16,7 @@ export interface DiscardingSink extends EffectSink {
 }
 
 /**
- * Calls a machine's own handler on a copy of the state, and copies the result. See "Four ways to take a step" in docs/architecture.md.
+ * Calls a machine's own handler on a copy of the state, and copies the result. See "Four ways to take a step" in docs/contributing/architecture.md.
  *
  * A step that leaves any of the facts of hidden-facts.ts, or starts from a state with some, goes through the machine's adapter
  * instead, which keeps track of them.

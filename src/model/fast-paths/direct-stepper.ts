@@ -31,7 +31,7 @@ export interface EffectSink {
 export type CopyMode = 'copy' | 'copy changes' | 'freeze';
 
 /**
- * Calls a pure handler once, and records nothing. See "Four ways to take a step" in docs/architecture.md.
+ * Calls a pure handler once, and records nothing. See "Four ways to take a step" in docs/contributing/architecture.md.
  *
  * Spot checks detect a handler that mutates its state or message. An undetected mutation is harmless: every result is
  * copied and no copy is passed to two calls, so nothing reads the mutated object again. Large or deep parts are shared,

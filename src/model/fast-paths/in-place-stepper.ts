@@ -19,7 +19,7 @@ const FIRST_GUARDED_CALLS = 20_000;
 
 const START: NodeEvent = { event: 'start' };
 
-/** Calls a machine's own handler on the node's state itself. See "Four ways to take a step" in docs/architecture.md. */
+/** Calls a machine's own handler on the node's state itself. See "Four ways to take a step" in docs/contributing/architecture.md. */
 export class InPlaceStepper extends MachineStepper {
   /** The copy that `readState` has made of each node since its last step, or null. */
   private readonly snapshots: Value[];

@@ -67,7 +67,7 @@ export const getFailedCalls = (error: unknown): readonly HandlerCall[] =>
 
 /**
  * Computes the step that node `id` takes on an event. The function is pure, so engines can cache its results.
- * "Four ways to take a step" in docs/architecture.md compares it with its fast paths.
+ * "Four ways to take a step" in docs/contributing/architecture.md compares it with its fast paths.
  *
  * @throws ProtocolError if the handler throws, mutates its arguments, is nondeterministic, or returns an invalid state
  *   or action

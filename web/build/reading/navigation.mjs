@@ -16,7 +16,10 @@ const toItem = (/** @type {Page} */ { title, address }) => ({
  * @param {Page[]} chapters
  */
 export function createNavigation(pages, chapters) {
-  const manual = groupManual(pages);
+  const groups = groupManual(pages);
+  const select = (/** @type {string} */ heading) => groups.filter(({ text }) => text === heading);
+  // Administrators and contributors have menus of their own, which they reach from the index.
+  const manual = groups.filter(({ text }) => text !== 'Administrators' && text !== 'Contributors');
   return {
     nav: [
       { text: 'Chapters', link: `/${chapters[0]?.address}`, activeMatch: '^/chapters/' },
@@ -30,6 +33,8 @@ export function createNavigation(pages, chapters) {
         items: members.map(toItem),
       })),
       '/docs/': manual,
+      '/docs/administration/': select('Administrators'),
+      '/docs/contributing/': select('Contributors'),
       '/source/': manual,
     },
   };

@@ -48,12 +48,13 @@ const listBundledFiles = {
 };
 
 /**
- * Returns the factor for a search result's score. Most readers are students, and the changelog mentions every topic but explains none.
+ * Returns the factor for a search result's score. Most readers are students, who need no page for administrators or contributors.
+ * The notes on releases mention every topic, but explain none.
  * VitePress sends the source of this function to the browser, so it can use nothing else in this file.
  */
 function weighResult(address) {
   if (address.includes('/docs/students.html')) return 2;
-  return address.includes('/source/CHANGELOG.html') ? 0.25 : 1;
+  return /\/(docs\/(administration\/|contributing\/|upgrading\.html)|source\/CHANGELOG\.html)/.test(address) ? 0.1 : 1;
 }
 
 export default {
