@@ -172,8 +172,8 @@ function listProtocolsBehind(handler: object): RoundProtocol[] {
  * Defines a role that works in synchronous rounds, as a textbook writes it. In each round, `send` returns the one value that the
  * node tells everyone. `receive` then gets one entry from each sender, changes the state `me`, and may call `node.decide`.
  *
- * A message counts only during its own round, and only the first valid one from each sender. The state gets two more fields,
- * `currentRound` and `heardSoFar`. The rules for the handlers of a {@link machine} apply.
+ * You need not check the messages: one that arrives outside its round, repeats a sender or is not among `values` is ignored. The state
+ * gets two more fields, `currentRound` and `heardSoFar`. The rules for the handlers of a {@link machine} apply.
  *
  * Because `values` lists all that a traitor can say, `tolerance` and `compare` can try every lie, and prove a small size correct.
  * The defaults of `limits.events` and of `bound` grow with `rounds`, so that a run is not judged before its last round.

@@ -199,6 +199,9 @@ export function checkRole(what: string, given: unknown): AnyRole {
  * should always return the array form, `[State, ...Action<Message>[]]`, so that you can write `[...helper(me),
  * decide(value)]`.
  *
+ * `explore`, `fuzz` and the searches for attacks copy a machine's whole state at each step. So in those, the pure style is faster
+ * if the state has a log with hundreds of entries.
+ *
  * @throws ArgumentError if `start` is missing, a key is unknown, or a handler is not a function
  * @example
  * type Ping = { type: 'Ping' };

@@ -80,6 +80,9 @@ export type SweepOptions = Omit<SampleOptions, 'from' | 'point'>;
  * - `build` ignores another fault of the grid, or a setting such as `nodes`, `delay` or `rounds`.
  * - `build` reads `loss` but does not pass it on, and its nodes toss coins, with which they might lose messages a second time.
  * - `build` calls `Math.random`, so each point would rest on a single draw.
+ * - `build` assigns a parameter to an outer variable that the handlers read, so all points would run with the last value. This check
+ *   misses a key that is added to an outer object, and a field that a class instance reads through its methods. In a web page and in
+ *   the grader, it notices the change only if that alters a few trial runs.
  * - An outcome depends on the inputs, but the system has none.
  * - An outcome compares `decided` with null, which no node decides.
  *

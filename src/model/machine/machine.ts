@@ -106,21 +106,21 @@ const isFromMachines = (handler: object): boolean =>
  * `machine<State, Message, Input>` are those of the state, the messages and, optionally, the node's input.
  *
  * The result is an ordinary {@link Role}: each handler works on a copy of the state, and what it does takes effect at once when it returns.
+ * Assign to the fields of `me`, because `me = …` would change nothing. A message or decision is copied when you send or decide it,
+ * so the receiver may change its copy.
  *
- * Each node counts as a process of its own, so nodes share no constants and no inputs. A message or decision is copied
- * at the call, as JSON would copy it, and the receiver may change its copy. Between steps the state is stored as a tree
- * of data, and every step gets the original input. Engines therefore refuse these cases, in which plain JavaScript
- * would give another result:
+ * Between steps, the state is stored as plain data, like JSON, and every step gets the original input. The engines refuse code that
+ * would behave differently for that reason:
  *
- * - A state, message or input has a getter or setter. Write a helper function instead.
- * - One object is in two places of the state, and a later step changes it or compares it by identity, as `indexOf`
- *   does. Keep an index or a copy.
- * - A step changes `node.input`, and a later one reads that part. Copy the input into the state.
- * - The state holds an outside object, such as a constant, that is compared by identity, or changed and used again.
- *   Store a copy.
- * - A later step can tell that a value was frozen, had no prototype, or was −0.
+ * | Refused | Write instead |
+ * | --- | --- |
+ * | `me.best = me.offers[0]`, if a later step changes that object or looks for it with `===` or `indexOf` | Keep its index, or a copy. |
+ * | `me.log = EMPTY`, if that outer object is later compared with `===`, or changed and used again | `me.log = [...EMPTY]` |
+ * | `node.input.pop()`, if a later step reads that list again | Copy the input into the state. |
+ * | a getter or setter in a state, message or input | Write a helper function. |
+ * | a later step that tests whether a stored value is frozen, has no prototype, or is −0 | Store that fact in a field. |
  *
- * Such objects slow a step down even if none is refused. One handler call is stopped after 500,000 actions or 30
+ * Shared objects slow a step down even where they are allowed. To catch endless loops, a handler is stopped after 500,000 actions or 30
  * million values in its messages, or if it keeps pushing onto a field of `me`.
  *
  * @throws ArgumentError if `state` is missing, a key is unknown, or a handler is not a function or assigns to `me` itself
