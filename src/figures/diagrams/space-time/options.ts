@@ -72,6 +72,7 @@ export interface SpaceTimeOptions extends FigureOptions {
   /**
    * Returns the text of a mark for an event, or nothing. `states` has every node's state after the event; a node
    * that has yet to start has its initial state. The text is printed whole: at its event, or below the diagram if there is no room.
+   * If the axis counts steps, the event of step 1 has the `time` 0.
    */
   readonly marks?: (event: RunEvent, states: readonly never[]) => string | false | null | undefined;
   /** Like `marks`, but for routine information such as a clock: the text is in a grey box, and the event has no ring. */
