@@ -26,6 +26,11 @@ export function recordedNames(): string[] {
  * Loads a saved sweep, which `lossCurve` can plot. A CSV also loads without its metadata file, and after a spreadsheet has
  * saved it. For any other table, use `readRows`.
  *
+ * Without metadata, the parameters are the columns before `outcome`, and `until` is absent. Numeric parameters are then sorted,
+ * and other values and the outcomes keep the order of the rows. With metadata, rounded parameters are restored.
+ *
+ * A file may have up to 100 MB and 1,500,000 rows. Parquet must be uncompressed, or compressed with Snappy.
+ *
  * @param name the path of a CSV, JSON or Parquet file, or the name of a sweep in `data/`, such as 'paxos-round'
  * @throws ArgumentError if there is no such sweep, or the file is damaged or ambiguous; it names the line and the value
  * @example

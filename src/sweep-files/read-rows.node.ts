@@ -47,7 +47,7 @@ const MAX_MEGABYTES = 20;
  * | `1,250`, or `1.250` between semicolons or tabs | read as the file's other numbers suggest, or as the option `decimal` says |
  * | dates, and numbers that all have a unit such as `12 ms` | text |
  *
- * @param path relative to the notebook, or to the working directory of a script
+ * @param path relative to the notebook, or to the working directory of a script. The file may have up to 20 MB.
  * @throws ArgumentError if the file cannot be read or is not Unicode, a row does not match the header, a word stands in a column
  *   of numbers, a number can be read in two ways, or the last row holds totals; it names the line and the column
  * @example

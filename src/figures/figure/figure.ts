@@ -137,6 +137,13 @@ export class Figure implements FigureParts {
    * figures from a stored notebook, and charts whose `data` or `layout` you have edited shrink as a whole instead.
    * A missing font or glyph, or text below 6 pt or 9 pixels, prints a warning.
    *
+   * A figure that needs only the bundled font, Source Sans 3, gives the same bytes on every machine. Another family, and any
+   * character that it lacks, comes from the system's fonts and is embedded. Colour emoji fonts, condensed fonts and fonts that
+   * forbid embedding are not used. To search other folders than the system's, list them in `QUORUMLAB_FONT_PATH`, separated as in
+   * `PATH`. Restart the kernel after installing a font. On the site, PNG and SVG use the browser's fallback fonts.
+   *
+   * The CSV file of a `lossCurve` has the columns of `saveSweep`.
+   *
    * @param options such as `{ width: '12cm', dpi: 300 }`
    * @returns the path that was written, with a leading `~` replaced by the home folder
    * @throws ArgumentError for another extension, an option that the format lacks, a path that cannot be

@@ -15,6 +15,25 @@ import { checkSweep } from '../core/check-arguments.js';
 
 /**
  * Saves a sweep with its outcomes, its measures and all its parameters, including the defaults, as `quorumlab sweep --out` does. `recorded` loads it again.
+ * Settings that are not parameters, such as the partitions inside your own system, are not saved.
+ *
+ * The table has a row for each outcome at each point, or one with an empty `outcome` if the system has none. Results have twelve
+ * significant digits. Beside the parameters, the counts, the rates and the measures, it has these columns where they are needed:
+ *
+ * | Column | Meaning |
+ * | --- | --- |
+ * | `unfinished` | the trials that were cut off |
+ * | `trials with violations` | the trials in which a node decided twice, differently |
+ * | `confidence level` | that of the intervals, if it is not 0.95 |
+ *
+ * A parameter whose name could be mistaken for another column gets a suffix: `rate (parameter)`. In CSV, text that a
+ * spreadsheet would evaluate gets a leading apostrophe: `'=high`. `recorded` removes both. Booleans, delays and `Infinity`
+ * are stored as text, spelled as on the command line. `recorded` restores the booleans, and leaves the others as text.
+ *
+ * The provenance is beside `rows` in JSON, and under the key `quorumlab` in the metadata of a Parquet file. That of a CSV is under
+ * `notes` in `<name>.csv-metadata.json`, in the W3C's format for [tabular metadata](https://www.w3.org/TR/tabular-metadata/).
+ * An optional `loss` or `channels` is absent from it unless you gave it. A default that differs between the points, such as a
+ * protocol's size, has a column and is listed under `derived`, but has no flag in the recorded command.
  *
  * @param path ends in .csv, .json or .parquet; missing folders are created, and an existing file is replaced atomically
  * @returns the path, with a leading `~` replaced by the home folder
