@@ -32,7 +32,8 @@ export type { Play, PlayOptions };
 /**
  * Creates a game in which you are the network: you choose which message arrives next, which is lost, and which node
  * crashes. It works for any system. The available moves are those that `explore` searches, so the game can tell you
- * whether a property can still be violated, and show you how.
+ * whether a property can still be violated, and show you how. That search stops after 500,000 states. You win by making an `always`
+ * property false, or a `sometimes` property true. Of identical messages, the oldest arrives.
  *
  * A protocol from `inRounds` is played on a table of rounds instead if you give the option `traitors` or `faults: { lose: 'any' }`,
  * or if its network has loss. You click what a traitor says, a message or an input, and the whole run follows at once. The exact
@@ -40,7 +41,8 @@ export type { Play, PlayOptions };
  *
  * A saved notebook holds the game's state as `text/html`, which is playable without a kernel, and its caption as
  * `text/plain`. The kernel draws a picture, `image/svg+xml`, of the opening position, and again a moment after each move.
- * Reports show it, and so do pages that run no scripts.
+ * Reports show it, and so do pages that run no scripts. A move without a kernel removes that picture, and the site's kernel draws
+ * none; a report then draws it. Outside the workbook, `nbconvert --execute` needs `--ExecutePreprocessor.store_widget_state=False`.
  *
  * @throws ArgumentError if an option is unknown or out of range
  * @example
