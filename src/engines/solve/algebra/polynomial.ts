@@ -4,6 +4,9 @@
  *
  * For example, with the unknowns x and y, xy² is the term 1 + 2 · 65536 = 131073. So (3 − xy²) / 2 has the `terms`
  * {0 → 3, 131073 → −1} and the `denominator` 2.
+ *
+ * A library could replace this folder only if it had both correct factoring and exact real roots, which nerdamer-prime 1.5,
+ * compute-engine 0.140 and algebrite 1.4 do not.
  */
 import { chargeWork } from '../work-limit.js';
 import { arithmeticCost, greatestCommonDivisor, type Rational, rational } from './rational-number.js';
