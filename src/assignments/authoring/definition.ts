@@ -4,7 +4,8 @@ import type { Picker } from '../shared/per-student-questions.js';
 /**
  * Tests an answer. It returns `true` for a pass, `false` or an explanation for a failure, or a {@link Finding}, such as
  * the result of `verify`. It must be synchronous. Any other result is an error in a notebook, and the grader leaves the
- * answer to the teacher.
+ * answer to the teacher. A check also runs in a browser, so it cannot import Node's modules. Its message is plain text,
+ * without mathematics, because it may quote the student.
  *
  * Reaching `todo()`, or using a part of a result that is `todo()`, fails the check. The verdict is 'not started', or
  * 'wrong' if the other parts earn points. Any other exception gives 'wrong shape'. A check that cannot finish
@@ -24,6 +25,20 @@ import type { Picker } from '../shared/per-student-questions.js';
  * - An object cannot change its own fields while one of them is `todo()`, so make the parts of such an answer methods.
  * - Instead of a check for each part, a single check can return a finding with a `share` of the points. If some parts are
  *   unanswered, it is run again with several wrong values in their place, and the student gets the lowest share.
+ *
+ * In a notebook, a check calls the answer directly. The grader instead copies values into and out of its sandbox, which
+ * limits what a check can do:
+ *
+ * - It can exchange plain data, maps, sets, functions, roles and Byzantine strategies with the answer. An instance of the
+ *   check's own class arrives without its methods.
+ * - It can construct the answer's class, call methods, and iterate over a result. It cannot use `instanceof` with that
+ *   class, read its static members, or read a function's source.
+ * - It can read an object's getters, and its fields as of the last call of one of its methods. It cannot assign to them.
+ * - It sees that the answer has changed its argument if it reads `poll.voters` after `answer(poll)`, but not through a
+ *   `const { voters } = poll` from before the call.
+ * - It can test with `===` whether the result is an argument, or an element or field of one. It cannot compare any other
+ *   objects by identity.
+ * - It can catch an error, and test its `name`, `message` or built-in type, but cannot read its other properties.
  */
 export type Check<Answer, More extends unknown[] = []> = (
   answer: Answer,
@@ -67,7 +82,10 @@ export interface AssignmentDefinition<Answer = never, More extends unknown[] = n
   readonly cases?: (pick: Picker) => More[0] & { readonly text: string };
   /** Common wrong answers. The first that matches turns 'wrong' into 'known mistake'. Default: none. */
   readonly mistakes?: readonly KnownMistake<Answer>[];
-  /** Hints that open one by one below the feedback, as text with mathematics such as `$n > 3f$`. Default: none. */
+  /**
+   * Hints that open one by one below the feedback, as text with mathematics such as `$n > 3f$`. A price and code in backticks
+   * stay as they are typed, and `%` in a formula is a percent sign. Default: none.
+   */
   readonly hints?: readonly string[];
   /** Set by `course release` in place of `hidden`, so that the feedback mentions them. */
   readonly withheld?: true;
@@ -88,6 +106,6 @@ export interface WrittenAnswer {
   /** Its number, such as 'A.2'. The answer is the Markdown cell that starts with `**Answer A.2.**`. */
   readonly id: string;
   readonly points: number;
-  /** What earns the points. The teacher sees it next to each answer, and `course release` leaves it out. */
+  /** What earns the points. It may have mathematics. The teacher sees it next to each answer, and `course release` leaves it out. */
   readonly rubric: string;
 }

@@ -6,6 +6,9 @@
  * (store-checks.ts) and changing majorities (nemesis.ts). Those check only linearizability, under the faults of the stage's
  * model, so no choice of timeouts makes a correct store fail them. The warm-ups find such bugs with late requests
  * (safety-checks.ts) and interrupted ballots (competing-ballots.ts).
+ *
+ * The schedules are tuned on six stores, so they are likelier to miss a mistake in another design. docs/grading-reference.md
+ * lists the known misses.
  */
 import type { AnyRole } from '../../model/role.js';
 import { writtenAnswer } from '../authoring/assignment.js';

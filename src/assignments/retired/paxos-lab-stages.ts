@@ -1,4 +1,7 @@
-/* The edition of lab 1 in which Paxos for one value had points, and the store was a single stage. */
+/*
+ * The edition of lab 1 in which Paxos for one value had points, and the store was a single stage. A copy of that edition keeps
+ * these stages and their points. An update moves those that a student has started to the notebook's end, where they still count.
+ */
 import type { AnyRole } from '../../model/role.js';
 import { assignment, writtenAnswer } from '../authoring/assignment.js';
 import { checkChangingMajorities } from '../paxos-lab/changing-majorities.js';

@@ -3,6 +3,15 @@
  *
  * Say that the teacher lists a notebook under `onTime` after its deadline, and grades it. The setting covers the versions of that
  * run, but not one that Ada hands in a week later.
+ *
+ * - `onTime` covers the versions that were there when the notebook was first graded with it. If that was before the deadline,
+ *   it also covers each student's first version, up to the first run after the deadline.
+ * - Canvas does not say which assignment a download is for. If nobody in a download has worked on a notebook that is due later,
+ *   it covers the versions of the notebook's first grading, and each student's first version.
+ * - Any other download may be a later week's, with the students' whole folders. It covers only a student's first version, and
+ *   only if that was there by the notebook's first grading after its deadline. If several downloads of the same students first
+ *   bring the notebook in one run, the version must be in all of them. It never covers a copy of work that is marked `LATE`, or
+ *   that came outside Canvas.
  */
 import { groupBy } from '../../util/algorithms/collections.js';
 import type { Student } from '../roster/identify-students.node.js';

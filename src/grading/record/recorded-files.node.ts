@@ -1,6 +1,12 @@
 /*
  * A course records each file that a grade rests on, with the results of its answers. Once the file is gone, the record stands
  * in for it, so that marks, rosters and deadlines apply as they do to any other file.
+ *
+ * - A file with other answers to the same notebook replaces the one whose path it has taken. If it is another notebook, as when
+ *   each week's file is hw.ipynb, both count.
+ * - The same contents at a new path are a moved file, unless they came in another upload or with another timestamp.txt.
+ * - A PDF, photo or damaged file that is gone no longer counts once a new version of its notebook is in its folder.
+ * - A file that was never graded, because `--notebook` named another, has no record.
  */
 import { distinct, groupBy } from '../../util/algorithms/collections.js';
 import type { Origin } from '../downloads/find-origins.js';

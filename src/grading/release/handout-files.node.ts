@@ -1,4 +1,10 @@
-/** Chooses the files that go with a handout. */
+/**
+ * Chooses the files that go with a handout. A notebook with a folder of its own takes the files in it, and any other notebook
+ * only those that it links or names in quotes.
+ *
+ * Some files would give solutions away, so they stay behind without a question: other notebooks, backups, the figures in `out`,
+ * the notebook's slides and reports, and a file that only a solution or a removed cell names. So do hidden files.
+ */
 import { readFileSync, statSync } from 'node:fs';
 import { basename, dirname, join, posix } from 'node:path';
 import { unescape as unescapeUrl } from 'node:querystring';

@@ -1,4 +1,9 @@
-/** Grades each student on the edition of a workbook notebook that they handed in. */
+/**
+ * Grades each student on the edition of a workbook notebook that they handed in.
+ *
+ * Without a course, an answer to a retired assignment that an update has kept adds to that student's points and possible points,
+ * and a student who never answered it loses nothing. class/retired-assignments.ts has the stricter rule for a course.
+ */
 import { CURRENT_EDITION } from '../../assignments/editions/current-edition.js';
 import { hasMoved, isRetired, listHomes } from '../../assignments/editions/editions.js';
 import {

@@ -17,7 +17,12 @@ export function createId(): string {
   return Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join('');
 }
 
-/** Saves marks: into the overrides file where the browser can, and anywhere as a download that the grader merges into it. */
+/**
+ * Saves marks: into the overrides file where the browser can, and anywhere as a download that the grader merges into it.
+ *
+ * A browser does not say which folder the marker has chosen, so another course's file is recognized only by its age and its rows.
+ * A later copy of the same course passes for the original.
+ */
 export class OverridesFile {
   readonly name: string;
   readonly canWrite: boolean;
