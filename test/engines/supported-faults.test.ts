@@ -139,6 +139,24 @@ const WORDS = ['', 'a', 'aa', 'aabb', 'ab', 'b', 'ba', 'x'];
 const properties = WORDS.map((word) => always(`not '${word}'`, (end) => readWord(end) !== word));
 const limits = { steps: 4_000 };
 
+const SEARCH_WITHOUT_BUDGET = {
+  explore: (settings: Settings): unknown => explore(createPair(settings), { properties }),
+  fuzz: (settings: Settings): unknown => fuzz(createPair(settings), { properties }),
+};
+
+/** Whether the option is a fault that a search's budget replaces. A delay is no fault. */
+const needsBudget = (engine: Engine, option: FaultOption): boolean =>
+  engine in SEARCH_WITHOUT_BUDGET &&
+  option !== 'delay' &&
+  SUPPORTED_FAULTS[engine][option] === 'ignored by design';
+
+describe.each(['explore', 'fuzz'] as const)('%s without a budget', (engine) => {
+  test.each(OPTIONS.filter((option) => needsBudget(engine, option)))('refuses a system with %s', (option) => {
+    for (const [settings] of Object.values(CASES[option]))
+      expect(() => SEARCH_WITHOUT_BUDGET[engine](settings)).toThrow('option `faults`');
+  });
+});
+
 describe.each([
   {
     name: 'explore',
@@ -178,6 +196,7 @@ test('the manual prints the table', () => {
   const formatEntry = (engine: Engine, option: FaultOption) => {
     const support = SUPPORTED_FAULTS[engine][option];
     if (typeof support === 'object') return `refused ${support.refuses.description}`;
+    if (needsBudget(engine, option)) return 'needs `faults`';
     return support === 'applies' ? 'applied' : 'ignored';
   };
   const rows = [
