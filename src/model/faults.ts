@@ -12,7 +12,8 @@ import { type AnyRole, checkRole } from './role.js';
 
 /**
  * A crash of one node, either `at` a time in ms or `afterEvents` events. The node's start counts as its first event.
- * Messages to itself belong to the preceding step and do not count.
+ * Messages to itself belong to the preceding step and do not count. With `at: 0` and `recoverAfter`, a node starts late, and
+ * is drawn as starting.
  */
 export type Crash = {
   readonly node: number;

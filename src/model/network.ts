@@ -13,7 +13,12 @@ import { ArgumentError } from '../util/arguments/errors.js';
 import { checkNamesWithExamples, checkWithExamples } from './fault-examples.js';
 import { roundTime } from './time.js';
 
-/** A distribution of message or timer delays, in ms. */
+/**
+ * A distribution of message or timer delays, in ms.
+ *
+ * Sums of constant delays are exact: eight delays of 0.1 ms tie with a timer of 0.8 ms. This holds for six decimal places, and for thirds,
+ * sevenths and ninths, up to about five simulated hours. Once a time includes a random delay, later ones are added in floating point.
+ */
 export type Delay =
   | { readonly law: 'constant'; readonly delay: number }
   | { readonly law: 'uniform'; readonly low: number; readonly high: number }
@@ -127,8 +132,8 @@ export interface NetworkOptions {
   /** The message delay: a number of ms, a distribution such as `uniform(1, 4)`, or its string form 'uniform:1:4'. Default 1. */
   readonly delay?: Delay | number | string;
   /**
-   * The maximum time in flight, in ms. A message that would take longer is lost. Default: no limit. `explore` has no
-   * clock and ignores this; let it lose messages instead.
+   * The maximum time in flight, in ms. A message that would take longer is lost. Default: no limit. `explore` and `fuzz`
+   * do not apply this; let them lose messages instead, with their option `faults`.
    */
   readonly lifetime?: number;
   /** Whether each link delivers messages in the order they were sent. Default false. */

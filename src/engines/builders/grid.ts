@@ -15,7 +15,26 @@ export type Grid = {
   readonly [name: string]: number | string | boolean | readonly (number | string | boolean)[];
 };
 
-/** A built-in experiment, a function from parameters to a system, or a system. */
+/**
+ * A built-in experiment, a function from parameters to a system, or a system. It gets the parameters of a grid by these rules:
+ *
+ * - A function takes the parameters that it reads: `({ nodes, rounds }) => …` takes `nodes` and `rounds`. With `rounds: [1, 2]`, a
+ *   protocol that has no `rounds` gets two equal rows, and one line in a figure.
+ * - A built-in protocol that a function calls gets the grid's parameters too, unless the call sets them:
+ *   `({ nodes }) => floodSet({ rounds: nodes - 1 })` has the grid's `nodes`.
+ * - A number that a function hands on keeps its meaning, so `({ crashed }) => floodSet({ crashed })` faces the worst crashes.
+ * - A function gets the number of faulty nodes to build for both as `traitors` and as `depth`. In `sweep`, the grid's `traitors` is a
+ *   fault for the function to script, so it arrives unchanged, even beside `depth`.
+ * - If the call of a built-in protocol has a `strategy`, the grid's `traitors` follow that script, and nothing is searched for:
+ *   `compare(oralMessages({ strategy: 'liar' }), { traitors: [0, 1, 2] })`.
+ * - In such a call, `commander`, `king` or `sender` scripts one traitor, unless the grid has `traitors`. 'loyal' scripts none if the grid has
+ *   `crashed` or `down`. A function that reads one of these three names decides what it means.
+ * - Built-in protocols lengthen their rounds to match the `delay`. `raft`, `failureDetector` and `replicas` keep their timeouts, to
+ *   show what happens when the network is slower than a protocol expects.
+ *
+ * If `compare` warns that a function may place liars of its own, although it only uses `traitors` to choose a committee of n − f
+ * speakers, read that number from `depth` instead.
+ */
 export type ComparedProtocol = Build | System;
 
 /** The parameters that `compare` applies itself. */

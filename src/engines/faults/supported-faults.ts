@@ -109,7 +109,8 @@ export const SUPPORTED_FAULTS: Readonly<Record<Engine, Readonly<Record<FaultOpti
     crash: { refuses: RANDOM_CRASH, explain: explainCrashInDefeat },
     byzantine: 'applies',
   },
-  // `explore` and `fuzz` choose the faults themselves, within the budgets of their own option `faults`.
+  // `explore` and `fuzz` choose the faults themselves, within the budgets of their own option `faults`. Without that option,
+  // `question/single-system-gaps.ts` refuses a system that has faults which they would ignore.
   explore: {
     loss: 'ignored by design',
     delay: 'ignored by design',

@@ -172,6 +172,9 @@ export function decisionsIn({ nodes }: End): Value[] {
  * Consistency (also called agreement), as on the slide "Fault Tolerance": non-Byzantine nodes decide at most one
  * value. A node that crashes after its decision counts too, so this is *uniform* agreement. See also {@link survivorAgreement}.
  *
+ * It resembles IC1 of Lamport, Shostak and Pease, but also counts the commander's decision, if there is one. So it may be the property that is
+ * reported when all lieutenants disobey a loyal commander.
+ *
  * @example
  * explore(paxosRound({ nodes: 3 }), { properties: [consistency] }).properties[0].verdict   // 'holds'
  */

@@ -70,10 +70,16 @@ import {
   type ToleranceRow,
 } from './tolerance-rows.js';
 
-/** Options of {@link tolerance}. They mean what they mean for `fuzz`, and apply to each size. */
+/** Options of {@link tolerance}. They mean what they mean for `fuzz`, and apply to each size. Setting `bound` turns the exact search off. */
 export interface ToleranceOptions
   extends Pick<FuzzOptions, 'timing' | 'values' | 'malformed' | 'seed' | 'bound'> {
-  /** The properties that the traitors try to violate. They replace the defaults. As in `compare`, the outcomes `success` and `unsafe` are judged beside them. */
+  /**
+   * The properties that the traitors try to violate. They replace the defaults. As in `compare`, the outcomes `success` and `unsafe` are judged
+   * beside them. Rows call these two 'success' and 'not unsafe', and a figure calls the second *safety*.
+   *
+   * A protocol that is not in rounds needs `properties` unless it is a built-in one that takes traitors, or has one of these outcomes. A protocol
+   * in rounds needs them if it has an outcome `success`, which tends to omit validity. Against crashes, an outcome `unsafe` beside it is enough.
+   */
   readonly properties: readonly Property[];
   /**
    * What the `traitors` do. With 'crash', they follow the protocol until they crash, even in the middle of a broadcast, as in

@@ -20,7 +20,10 @@ import type { Seed } from '../random/random-streams.js';
 export interface CompareOptions {
   /** The number of runs that measure each row. Default: 1,000. */
   readonly trials?: number;
-  /** Default: 1. */
+  /**
+   * Rows with the same `loss` share their random numbers, so their sampling errors can all point the same way. Another seed gives an
+   * independent sample. Default: 1.
+   */
   readonly seed?: Seed;
   /** The confidence level of the intervals. Default: 0.95. */
   readonly confidence?: number;
@@ -30,8 +33,17 @@ export interface CompareOptions {
    */
   readonly properties?: readonly Property[];
   /**
-   * The possible inputs, of which the worst combination found is used. 'fixed' keeps each system's own inputs. The default
-   * depends on the protocol and the grid: see the manual's page on inputs and properties.
+   * The possible inputs, of which the worst combination found is used. A node whose input is null keeps it, unless all inputs are null.
+   * 'fixed' keeps each system's own inputs.
+   *
+   * By default, a built-in Byzantine protocol gets the worst bits, and `benOr` and `traitorProbability` draw theirs at random. So even if
+   * every message is lost, `traitorProbability` succeeds when its inputs happen to equal its default decision. A built-in protocol
+   * that sets its own inputs refuses `values`, unless you compare a copy that has `inputs`.
+   *
+   * A system of your own gets guessed inputs if it has none and its nodes read them. If it has some, they are varied by `tolerance`, and by
+   * `compare` if it searches for `traitors` or `crashed` nodes. But they are kept if a parameter other than the size changes them, or if
+   * there is an outcome `success`. Beside `properties`, that outcome keeps them only if it depends on them, as "all commit" does.
+   * The proof under any loss also tries guessed inputs where the trials do not, but not for an outcome `unsafe`.
    *
    * Where the inputs are guessed, here and in `tolerance`, two or more different values in the system's `inputs` are the guess. Otherwise
    * the candidates are, in this order: the `values` of round 1 of a protocol in rounds, if there are at least two and none is a list or
@@ -45,7 +57,7 @@ export interface CompareOptions {
    */
   readonly values?: readonly unknown[] | 'fixed';
   /**
-   * How far the strongest attack may delay messages, as for `tolerance`. Default: a built-in protocol's own model;
+   * How far the strongest attack may delay messages, as for `tolerance`. Other runs have the network's delays. Default: a built-in protocol's own model;
    * 'synchronous' for a protocol with timers and bounded delays; otherwise 'asynchronous'.
    */
   readonly timing?: Timing;
@@ -55,15 +67,23 @@ export interface CompareOptions {
   readonly plans?: number;
   /**
    * The time in ms at which each run is stopped and judged, and up to which its messages are counted. Default: the system's `until`.
-   * Without either, a run is measured at its end, or at its first success if the protocol never falls silent.
+   * Without either, a run is measured at its end, or at its first success if the protocol never falls silent. That is decided for each
+   * row, so if a node resends for ever only to a crashed peer, the rows without a crash are measured at their end. Such a run that never
+   * succeeds is measured once every node has decided. The built-in `raft` is measured at its first success too, and cut off at its `within`.
    */
   readonly until?: number;
   /** The number of threads, which does not affect the result. Default: one per core, up to four, once the call has taken a second. */
   readonly workers?: number;
   readonly limits?: {
-    /** A run with more events is cut off. Default: 100,000; fewer with lying traitors, or if the protocol never falls silent. */
+    /**
+     * A run with more events is cut off. Default: 100,000; fewer with lying traitors, if the protocol never falls silent, or once five
+     * runs of a row have been cut off.
+     */
     readonly events?: number;
-    /** The effort of the search for an attack without loss, as for `tolerance`. Default: 250,000. */
+    /**
+     * The effort of the search for an attack without loss, as for `tolerance`. Default: 250,000. A curve with loss takes a tenth of that if
+     * its nodes send at fixed times and their states recur, because `compare` then searches lists of lies thoroughly, unless `malformed` is true.
+     */
     readonly steps?: number;
   };
 }

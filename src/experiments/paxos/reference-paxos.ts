@@ -30,7 +30,7 @@ function quorumProbability(acceptors: number, mutant: Mutant, loss: number): num
 /**
  * The reference model of Paxos (slide "Paxos Algorithm"): L leaders (nodes 0 to L − 1) with one round each, and N
  * acceptors. It is meant for `explore` and for comparison with other model checkers. A `mutant` breaks one of its
- * rules.
+ * rules. Unless you give their numbers, a mutant gets enough leaders and acceptors to do harm.
  *
  * With one leader, `success` has probability S², where S = P(Binomial(N, q²) > N/2) and q = 1 − loss (≥ for
  * `half-quorum`). With several leaders it depends on their race and has no closed form, but `consistency` is guaranteed
