@@ -20,7 +20,7 @@ export async function warnOfOutdatedCode(name: string, notebook: Notebook, files
   const warn = (finding: string, { message }: Error): void => {
     const [cause] = message.replace(`${path}: `, '').split('\n');
     stderr.write(
-      `warning: ${name} has code from an earlier edition of the workbook, and ${finding}: ${cause}\nCHANGELOG.md says which cells to change.\n`,
+      `warning: ${name} has code from an earlier edition of the workbook, and ${finding}: ${cause}\ndocs/upgrading.md says which cells to change.\n`,
     );
   };
   try {
