@@ -8,6 +8,7 @@ import { places } from './paths.mjs';
 /** @typedef {Record<string, Record<string, string | null>>} Edition the assignments' numbers, by notebook and id */
 
 export const FILES = {
+  changelog: 'CHANGELOG.md',
   version: 'src/util/package/version.ts',
   currentEdition: 'src/assignments/editions/current-edition.ts',
   releasedEditions: 'src/assignments/editions/released-editions.ts',
@@ -21,6 +22,9 @@ const CHECKSUMS_PER_LINE = 9;
 /** @param {string} file relative to the root of the clone */
 export const readProjectFile = (file) =>
   readFileSync(join(places.root, file), 'utf8').replaceAll('\r\n', '\n');
+
+/** @param {Date} date */
+const formatDay = (date) => date.toLocaleDateString('en-GB', { dateStyle: 'long', timeZone: 'UTC' });
 
 /**
  * Replaces the first match, and refuses to skip an edit silently if the file's layout has changed.
@@ -40,19 +44,35 @@ function replaceRequired(file, text, pattern, replace) {
  * Returns a file's text with the new version, or undefined for a file that never states the version.
  * @param {string} file relative to the root of the clone, with forward slashes
  * @param {string} version
+ * @param {Date} date that of the release, for the changelog
  */
-export function setVersion(file, version) {
+export function setVersion(file, version, date) {
   // Fixtures and the files of earlier releases have versions of their own.
   if (/^(test|bench)\//.test(file)) return undefined;
   const replaceVersion = (/** @type {RegExp} */ pattern) =>
     replaceRequired(file, readProjectFile(file), pattern, () => version);
   const name = posix.basename(file);
   if (file === FILES.version) return replaceVersion(/(?<=VERSION = ')[^']+/);
+  if (file === FILES.changelog) return dateHeading(readProjectFile(file), version, date);
   if (name === 'package.json') return replaceVersion(/(?<=^ {2}"version": ")[^"]+/m);
   if (name === 'pyproject.toml') return replaceVersion(/(?<=^version = ")[^"]+/m);
   if (name === 'package-lock.json') return setLockfileVersion(readProjectFile(file), version);
   if (!name.endsWith('.md')) return undefined;
   return readProjectFile(file).replace(/(?<=quorumlab[\w-]*-)\d+\.\d+\.\d+/g, version);
+}
+
+/**
+ * Writes the date into a version's heading in the changelog. It replaces the date of an attempt that failed on an earlier day.
+ * @param {string} text
+ * @param {string} version
+ * @param {Date} date
+ */
+function dateHeading(text, version, date) {
+  const heading = new RegExp(`^## ${version.replaceAll('.', '\\.')}( \\(.*\\))?$`, 'm');
+  if (heading.test(text)) return text.replace(heading, `## ${version} (${formatDay(date)})`);
+  throw new UserError(
+    `${FILES.changelog} has no heading "## ${version}". Write that section, as CONTRIBUTING.md describes. Commit it, then run the same command again.`,
+  );
 }
 
 /**
@@ -85,8 +105,7 @@ export function findReleasedCommit(version) {
  * @param {Date} date
  */
 export function addVersionRow(text, version, commit, date) {
-  const day = date.toLocaleDateString('en-GB', { dateStyle: 'long', timeZone: 'UTC' });
-  const row = `| ${version} | \`${commit}\` | ${day} |\n`;
+  const row = `| ${version} | \`${commit}\` | ${formatDay(date)} |\n`;
   const table = /^\| version \| commit \| date \|\n(?:\|.*\n)+/m;
   return replaceRequired(FILES.versions, text, table, (rows) => (rows.includes(row) ? rows : rows + row));
 }

@@ -27,6 +27,9 @@ const createLockfile = (version: string): string =>
     packages: { '': { version }, kernel: { version }, 'node_modules/other': { version: '1.0.0' } },
   });
 
+const CHANGELOG =
+  '# Changelog\n\n## 99.10.0\n\n## 99.9.0\n\n## 99.0.0\n\n### Upgrade to 99.0.0\n\n## 1.0.0 (5 May 2029)\n';
+
 function createProject() {
   const root = folderWith({
     '.gitignore': 'node_modules\n.setup\nnpm.log\n',
@@ -37,6 +40,7 @@ function createProject() {
     'package-lock.json': createLockfile('1.0.0'),
     'kernel/pyproject.toml': 'version = "1.0.0"\n',
     'README.md': 'npm install ./quorumlab-export-1.0.0.tgz\n',
+    [FILES.changelog]: CHANGELOG,
     'data/README.md': 'Written by quorumlab 1.0.0.\n',
     // The standard check value of CRC-32 is that of this text: cbf43926.
     'notebooks/README.md': '123456789',
@@ -72,6 +76,7 @@ function createProject() {
   return {
     root,
     git,
+    setClock: (time: string) => Object.assign(env, { GIT_COMMITTER_DATE: time }),
     read: (file: string) => readFileSync(join(root, file), 'utf8'),
     release: (target: string, FAILING = '') =>
       spawnSync(process.execPath, ['scripts/record-release.mjs', target], {
@@ -117,6 +122,32 @@ test.each([
   expect(git('log', '-1', '--format=%s')).toBe(lastCommit);
   expect(release('99.0.0').status).toBe(0);
   expect(git('log', '--format=%s')).toBe('Record release 99.0.0\nRaise the version to 99.0.0\nStart');
+});
+
+test('the released commit has its date in the changelog: that of the attempt which succeeds, in UTC', () => {
+  const { git, read, release, setClock } = createProject();
+  release('99.0.0', 'test -- all');
+  expect(read(FILES.changelog)).toContain('\n## 99.0.0 (4 February 2030)\n');
+
+  setClock('2030-02-06T00:30:00+02:00');
+  expect(release('99.0.0').status).toBe(0);
+  const [, commit] = /\| 99\.0\.0 \| `(\w+)` \| 5 February 2030 \|/.exec(read(FILES.versions)) ?? [];
+  const dated = CHANGELOG.replace('\n## 99.0.0\n', '\n## 99.0.0 (5 February 2030)\n');
+  expect(git('show', `${commit}:${FILES.changelog}`)).toBe(dated.trim());
+
+  setClock('2030-03-01T12:00:00Z');
+  expect(release('99.0.0').status).toBe(0);
+  expect(read(FILES.changelog)).toBe(dated);
+});
+
+test('a version without a section in the changelog is refused before anything changes', () => {
+  const { git, release } = createProject();
+  expect(release('99.1.0')).toMatchObject({
+    status: 1,
+    stderr: expect.stringContaining('CHANGELOG.md has no heading "## 99.1.0"'),
+  });
+  expect(git('status', '--short')).toBe('');
+  expect(git('log', '--format=%s')).toBe('Start');
 });
 
 test('recording a commit again completes a partial record without repeating an entry', () => {
