@@ -18,7 +18,7 @@ export interface Section {
   readonly blocks: Block[];
 }
 
-export type WarnInCell = (message: string, cell: Cell) => void;
+export type WarnInCell = (message: string, cell?: Cell) => void;
 
 /** What a caption belongs to. A hidden one is there only to take its caption, which would otherwise go to another. */
 export type Subject = (Figure | Table) & { readonly isHidden?: boolean };

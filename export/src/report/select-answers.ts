@@ -7,6 +7,7 @@
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { clearGuesses, removeGuesses } from '../guess-line.js';
+import { runCheck } from '../run-check.js';
 import type { Selection } from './build-document.js';
 import { type Block, createParagraph, createText, type Warn } from './document-model.js';
 import {
@@ -118,7 +119,7 @@ export function selectAnswers(
     warn(
       'the notebook has no assignments and no cells of your own. To print all of it, export the whole notebook instead of its answers.',
     );
-  warnOfLateHeadings(cells, warn);
+  runCheck('the headings of the answers', () => warnOfLateHeadings(cells, warn), warn);
   return { cells, ownCells, summary: summarizePoints(cells, outdated, ownCells), isAnswersOnly: true };
 }
 

@@ -325,3 +325,39 @@ test('saves prices, whose dollar signs may be no formula, with a warning', async
   expect(warn).toHaveBeenCalledWith(expect.stringContaining('LaTeX is not typeset'));
   warn.mockRestore();
 });
+
+/** Saves and displays a figure, and returns the two pictures with what was printed. */
+async function saveAndDisplay(figure: Figure): Promise<{ pictures: unknown[]; warnings: unknown[] }> {
+  const warn = vi.spyOn(console, 'warn').mockImplementation(() => {});
+  try {
+    const file = await readFile(await figure.save(join(folder, 'checked.svg')), 'utf8');
+    const { 'image/svg+xml': shown } = await displayBundle(figure);
+    return { pictures: [file, shown], warnings: warn.mock.calls.flat() };
+  } finally {
+    warn.mockRestore();
+  }
+}
+
+test('a grid with two colour bars and no legend is saved and displayed without a warning', async () => {
+  const data = ['Success', 'Messages'].map((text, i) => ({
+    y: [1, 2],
+    name: 'Paxos',
+    marker: { color: [1, 2], showscale: true, colorbar: { title: { text } } },
+    ...(i > 0 && { xaxis: 'x2', yaxis: 'y2' }),
+  }));
+  const layout = { grid: { rows: 1, columns: 2, pattern: 'independent' }, showlegend: false };
+  const { pictures, warnings } = await saveAndDisplay(new Figure({ data, layout }));
+  for (const picture of pictures) {
+    expect(picture).toMatch(/>Success<.*>Messages</s);
+    expect(picture).not.toContain('>Paxos<');
+  }
+  expect(warnings).toEqual([]);
+});
+
+test("a figure is saved and displayed although plotly's validator fails on it", async () => {
+  // The invalid value hides the legend, and the validator fails on the settings of a hidden one.
+  const layout = { title: { text: 'Rounds' }, showlegend: 'no', legend: { x: 0 } };
+  const { pictures, warnings } = await saveAndDisplay(new Figure({ data: [{ y: [1, 2] }], layout }));
+  for (const picture of pictures) expect(picture).toContain('>Rounds<');
+  expect(warnings).toEqual(pictures.map(() => expect.stringContaining('attributes could not be checked')));
+});
