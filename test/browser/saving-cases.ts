@@ -299,6 +299,22 @@ export function describeSaving({ getTab, fillStorage, testsEditor }: SavingSetup
       await expectSaved(['// later// start\n7']);
     });
 
+    // The site has the same code for this, so only a release repeats it there.
+    test('puts deleted cells back in their places, with words that no save has seen', {
+      tags: testsEditor ? [] : ['release'],
+    }, async () => {
+      await start('a', 'b', 'c', 'd');
+      await first.evaluate(`{
+        const { sharedModel } = ${CONTEXT}.model;
+        sharedModel.cells[2].updateSource(4, 4, ' last words');
+        sharedModel.deleteCellRange(1, 3);
+      }`);
+      await answer(first, ' later');
+      expect(await readSources()).toEqual(['// a later', '// d']);
+      await restore(first, 'Deleted cells (2)');
+      await expectSaved(['// a later', '// b', '// c last words', '// d']);
+    });
+
     test('keeps a pasted picture once, and shows it in every restored version', async () => {
       const pixel = 'R0lGODlhAQABAIAAAAAAAP///yH5BAEAAAAALAAAAAABAAEAAAIBRAA7';
       const attachments = { 'proof.gif': { 'image/gif': pixel } };
@@ -614,19 +630,6 @@ export function describeSaving({ getTab, fillStorage, testsEditor }: SavingSetup
   });
 
   describe('the list of removed cells', () => {
-    test('puts deleted cells back in their places, with words that no save has seen', async () => {
-      await start('a', 'b', 'c', 'd');
-      await first.evaluate(`{
-        const { sharedModel } = ${CONTEXT}.model;
-        sharedModel.cells[2].updateSource(4, 4, ' last words');
-        sharedModel.deleteCellRange(1, 3);
-      }`);
-      await answer(first, ' later');
-      expect(await readSources()).toEqual(['// a later', '// d']);
-      await restore(first, 'Deleted cells (2)');
-      await expectSaved(['// a later', '// b', '// c last words', '// d']);
-    });
-
     test('has no cell that was cut and pasted, even after a correction', async () => {
       const text = createNotebook('My porof', { id: 'text', cell_type: 'markdown' });
       await write(path, { ...text, cells: [...text.cells, ...createCells('a', 'b').cells] });

@@ -20,9 +20,9 @@ const GENERALS = '04-two-generals.ipynb';
 /** A course with every chapter takes minutes on a slow machine, which may also be busy. */
 const ALL_CHAPTERS = { timeout: 6 * PATIENCE };
 
-// A sheet has a chapter's assignments without its experiments, which notebooks/outputs.test.ts runs.
+// An answer can change what the later cells of its chapter do, which neither a sheet nor the stored outputs show.
 const FOLLOWED: Record<Origin, string[]> = {
-  start: [GENERALS],
+  start: chooseByTier({ ci: [GENERALS], release: chapters }),
   whole: [],
   sheets: chooseByTier({ ci: [], release: chapters }),
 };

@@ -40,8 +40,8 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 /** Runs the last of the cells in a new kernel. Returns its outputs after their updates, without the note. */
 async function runAlone(cells: readonly { source: string }[]): Promise<Output[]> {
-  // On a busy machine, threads only add their start-up, and they never change a result.
-  const kernel = await Client.start({ cwd: work, env: { CPU_LIMIT: '1' } });
+  // On a busy machine, threads only add their start-up. The release tier checks that they change no result.
+  const kernel = await Client.start({ cwd: work, env: runsReleaseTier ? {} : { CPU_LIMIT: '1' } });
   const { outputs } = await kernel
     .runWithMetadata({ cells }, cells.at(-1)!.source)
     .finally(() => kernel.close());

@@ -65,8 +65,8 @@ const chapter = notebooks.find(({ file }) => file === `${ASSIGNMENT.notebook}.ip
 let page: Page;
 
 describe('running a notebook on the site', () => {
-  const chosen = notebooks.filter((one) => one !== chapter && (isLong || one.file.startsWith('0-')));
-  // The lecture in one sitting uses the most engines. CI runs the student's chapter, below.
+  const chosen = notebooks.filter((one) => one !== chapter && (isLong || /^(0|05|09a)-/.test(one.file)));
+  // The lecture in one sitting uses the most engines, and 05 and 09a add longer searches. CI runs the student's chapter, below.
   test.each(chosen)(
     'reproduces the committed outputs of $file',
     { tags: ['release'] },
