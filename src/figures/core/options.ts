@@ -45,7 +45,7 @@ export interface FigureOptions {
  * if values lie beyond its `zRange`. Bars start at zero, so with a log axis or a `yRange` without zero, markers replace them.
  */
 export interface ChartOptions extends FigureOptions {
-  /** Default: the quantity and its unit, such as 'Message loss (%)'; '' for none. */
+  /** Default: the quantity and its unit, such as 'Message loss (%)', or 'Latency (ms)' for a column `latency_ms`; '' for none. */
   readonly xTitle?: string;
   /** Default: the quantity and its unit, such as 'Success rate (%)'; '' for none. */
   readonly yTitle?: string;

@@ -18,7 +18,7 @@ import { checkSweep } from '../core/check-arguments.js';
  * Settings that are not parameters, such as the partitions inside your own system, are not saved.
  *
  * The table has a row for each outcome at each point, or one with an empty `outcome` if the system has none. Results have twelve
- * significant digits. Beside the parameters, the counts, the rates and the measures, it has these columns where they are needed:
+ * significant digits. Besides the parameters, the counts, the rates and the measures, it has these columns where they are needed:
  *
  * | Column | Meaning |
  * | --- | --- |

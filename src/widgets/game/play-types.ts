@@ -15,6 +15,7 @@ export interface PlayOptions extends GameOptions, Pick<ToleranceOptions, 'strate
    * `values`, `strategy` and `faults` then mean what they mean for `tolerance`, except that a network with loss lets you lose
    * any message. Default: 0 for such a protocol with loss. Any other game goes move by move, as does one with `from: []`.
    * To ignore a network's loss on the table, also give `faults: {}`, or ask for a property that is not a safety property.
+   * If the system has both `properties` and an outcome `success`, the table judges only the properties.
    */
   readonly traitors?: number | readonly number[];
   /** With `traitors`: built-in properties whose violation the table reports, although it is no win. The keys name them, as in `{ validity: unanimity }`. */
