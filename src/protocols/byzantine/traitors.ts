@@ -39,7 +39,8 @@ export type Tale = (bit: Bit, to: number, self: Self) => number | null;
 
 /**
  * Creates a traitor that follows a loyal role but rewrites each bit of each outgoing message, separately for each
- * receiver. It sends a message without such bits unchanged. To attack any other protocol, use `fuzz` with `byzantine: 1`.
+ * receiver. It sends a message without such bits unchanged, so a protocol that survives it may still be broken. For a stronger
+ * traitor, or for any other protocol, use `fuzz` with `byzantine: 1`.
  *
  * @param role a loyal role whose messages have a `bit` or an `orders` string of bits, or one of `inRounds` that says 0 or 1
  * @param tale returns the bit to send instead, such as `(bit, to) => (to < 2 ? bit : 1 - bit)`
