@@ -119,7 +119,10 @@ function searchHandler(
   return { kind: 'random', description: `a random number generator whose state, \`${seed}\`, is outside it` };
 }
 
-/** The library passes to `runUnwatched` what may use a clock, so the arguments of such a call are not searched. It is recognized by its name, because it may belong to another copy of the library. */
+/**
+ * The library passes to `runUnwatched` what may use a clock, so the arguments of such a call are not searched. It is recognized by its
+ * name, because it may belong to another copy of the library.
+ */
 const isExemption = (helper: object): boolean => readMember(helper, 'name')[0] === runUnwatched.name;
 
 function describeAlias({ name, path, helper }: Alias): Source {
