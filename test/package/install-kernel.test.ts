@@ -158,7 +158,9 @@ test.runIf(process.platform === 'linux')(
       variables,
     );
     const hub = join(environment, 'share', 'jupyter');
-    await terminal.run(readCommands('docs/administration/jupyter.md', 'Commands'), clone, { JUPYTER_DATA_DIR: hub });
+    await terminal.run(readCommands('docs/administration/jupyter.md', 'Commands'), clone, {
+      JUPYTER_DATA_DIR: hub,
+    });
 
     const readSpec = (name: string) =>
       JSON.parse(readFileSync(join(hub, 'kernels', name, 'kernel.json'), 'utf8'));

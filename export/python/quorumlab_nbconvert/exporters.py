@@ -13,7 +13,9 @@ from nbconvert.utils.exceptions import ConversionException
 from nbformat import NotebookNode
 from traitlets import List, Unicode
 
-SETUP_ADVICE = "Run `npm run setup` in the Quorumlab folder; on a JupyterHub, see docs/administration/hosting.md."
+SETUP_ADVICE = (
+    "Run `npm run setup` in the Quorumlab folder; on a JupyterHub, see docs/administration/hosting.md."
+)
 
 
 def read_installation() -> dict[str, Any]:

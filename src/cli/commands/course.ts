@@ -58,8 +58,8 @@ that would give away a prediction is collapsed. The images that it links go with
 its folder, once you have confirmed them.
 
 Nothing is written if a notebook has an answer outside a solution block, if a solution does not earn full points, or if a
-question would not be graded as its heading says. A built-in assignment needs no solution. Your edits at the questions of a
-built-in chapter are shown, and released once you have confirmed them with course confirm.
+question would not be graded as its heading says. A built-in assignment needs no solution. Every cell and image that is not in
+the workbook is shown, and released once you have confirmed them with course confirm.
 
 Releasing again replaces the notebooks in the folder, and is refused if one of them has been edited. Individual copies go
 to the course's folder individual, and only the missing ones are generated.

@@ -126,7 +126,7 @@ export class UntimedRunner implements Runner {
   constructor(problem: Problem, pacer: Pacer) {
     this.problem = problem;
     this.pacer = pacer;
-    this.cache = new TransitionCache(problem.system, false, [], !problem.judgesOnlyOutcomes);
+    this.cache = new TransitionCache(problem.system, false, [], !problem.hasOnlyBuiltInPredicates);
     this.labels = problem.properties.map(describePredicate);
     this.random = new Random(problem.seed);
     this.healingRandom = createHealingRandom(problem);

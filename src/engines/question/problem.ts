@@ -90,7 +90,7 @@ export interface Problem {
   readonly system: System;
   readonly properties: readonly Property[];
   /** Whether the properties need to be checked only when a node decides, crashes or recovers. */
-  readonly judgesOnlyOutcomes: boolean;
+  readonly hasOnlyBuiltInPredicates: boolean;
   readonly rules: Omit<FaultRules, 'byzantine'>;
   /** The Byzantine nodes that have something to send. */
   readonly liars: readonly { readonly node: number; readonly messages: readonly Value[] }[];

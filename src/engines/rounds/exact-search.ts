@@ -155,7 +155,7 @@ function* searchUntilInputsSuffice<Result>(
 ): Paced<Result> {
   for (let lastRoundWithInput = 0; ; ) {
     const nodes = new NodeStates(model, budget, lastRoundWithInput);
-    const crashed = new CrashedStates(budget, !posed.problem.judgesOnlyOutcomes);
+    const crashed = new CrashedStates(budget, !posed.problem.hasOnlyBuiltInPredicates);
     try {
       return yield* searchWorlds(new WorldSearch(model, nodes, crashed, budget), budget);
     } catch (error) {

@@ -140,7 +140,7 @@ export function playAttackOnTable(run: Run, options: PlayOptions, original: () =
 
   const problem = {
     ...posed.problem,
-    ...(properties && { properties, judgesOnlyOutcomes: properties.every(hasBuiltInPredicate) }),
+    ...(properties && { properties, hasOnlyBuiltInPredicates: properties.every(hasBuiltInPredicate) }),
   };
   const question = posed.question && {
     ...posed.question,

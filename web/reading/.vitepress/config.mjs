@@ -54,7 +54,9 @@ const listBundledFiles = {
  */
 function weighResult(address) {
   if (address.includes('/docs/students.html')) return 2;
-  return /\/(docs\/(administration\/|contributing\/|upgrading\.html)|source\/CHANGELOG\.html)/.test(address) ? 0.1 : 1;
+  return /\/(docs\/(administration\/|contributing\/|upgrading\.html)|source\/CHANGELOG\.html)/.test(address)
+    ? 0.1
+    : 1;
 }
 
 export default {

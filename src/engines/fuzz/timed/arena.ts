@@ -70,7 +70,7 @@ export class Arena implements SignatureWatcher {
       system,
       false,
       [applyFaults(system, { byzantine: everyone }), ...variants],
-      !problem.judgesOnlyOutcomes,
+      !problem.hasOnlyBuiltInPredicates,
     );
     // A start without effects is no step of any run.
     this.watch(() => {

@@ -46,7 +46,7 @@ export const judgeRun = (run: TimedRun, problem: Problem, options: JudgeOptions)
 
 /** Like {@link judgeRun}, with pauses. */
 export function* judgeRunPaced(run: TimedRun, problem: Problem, options: JudgeOptions): Paced<Ending | null> {
-  const { properties, bound, judgesOnlyOutcomes } = problem;
+  const { properties, bound, hasOnlyBuiltInPredicates } = problem;
   const { execution } = run;
   const { pacer } = run.arena;
   const holds = (index: number): boolean =>
@@ -99,7 +99,7 @@ export function* judgeRunPaced(run: TimedRun, problem: Problem, options: JudgeOp
     }
     if (ending === null && execution.steps > lastStep) return waiting.length > 0 ? 'unfinished' : null;
     if (ending === null && !run.advance()) ending = 'rest';
-    if (judgesOnlyOutcomes ? execution.outcomeChanges > checkedOutcomes : execution.hasChanged) check();
+    if (hasOnlyBuiltInPredicates ? execution.outcomeChanges > checkedOutcomes : execution.hasChanged) check();
   }
   if (ending === 'unfinished') return ending;
   for (const index of waiting) options.onSettled(index, { by: ending, calmAfter: clock?.moves ?? 0 });
