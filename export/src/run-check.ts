@@ -15,9 +15,7 @@ export function runCheck<Result>(
   } catch (error) {
     // Errors from plotly's context are not instances of this realm's Error.
     const { message = String(error) } = (error ?? {}) as Partial<Error>;
-    return onFailure(
-      `${subject} could not be checked (${message}). That changes nothing in the result, but look it over yourself.`,
-    );
+    return onFailure(`${subject} could not be checked (${message}). Look the result over yourself.`);
   }
 }
 
