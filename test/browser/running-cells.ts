@@ -35,8 +35,10 @@ export function describeRunningCells(getPage: () => Page, reportEntry: string): 
     const page = getPage();
     // Under another name, and queued before the tick exists.
     const tally = "import { myPoints as tally } from 'quorumlab';\ntally()";
-    const answer =
-      "import { check } from 'quorumlab';\ncheck.allRecorded((n, loss) => (1 - loss) ** (n * (n - 1)))";
+    // On the site, a built-in assignment would belong to its chapter, and this notebook would have no row.
+    const answer = `import { assignment, check } from 'quorumlab';
+assignment({ name: 'sum', points: 1, checks: (sum: number) => sum === 7 });
+check.sum(3 + 4)`;
     const readTotal = async (index: number): Promise<number> => {
       const total = outputs(page, index).locator('tr').last();
       return Number.parseFloat((await total.locator('td').nth(1).textContent()) ?? '');
@@ -45,10 +47,10 @@ export function describeRunningCells(getPage: () => Page, reportEntry: string): 
     await choose(page, 'Run', 'runmenu:run-all');
     await ended(page, 2);
     const before = await readTotal(0);
-    expect(await readTotal(2)).toBe(before + 2);
+    expect(await readTotal(2)).toBe(before + 1);
 
     await page.evaluate(
-      `${MODEL}.cells.get(1).sharedModel.setSource(${JSON.stringify(answer.replace('n - 1', 'n + 1'))})`,
+      `${MODEL}.cells.get(1).sharedModel.setSource(${JSON.stringify(answer.replace('3 + 4', '3 + 5'))})`,
     );
     await start(page, 2);
     await outputs(page, 2).filter({ hasText: '(out of date)' }).waitFor();
