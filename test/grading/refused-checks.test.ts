@@ -53,13 +53,13 @@ test.each([
   expect(graded.message).toContain(fix);
 });
 
-test('a check of the workbook is not refused if an answer reads an input that its system lacks', () => {
+test("a check is refused if an answer reads an input that its system lacks, whether it is the workbook's or not", () => {
   const role = machine<object, never, number>({
     state: () => ({}),
     start: (_me, node) => node.decide(node.input),
   });
   const checks = () => verify(system({ nodes: 3, role }), { properties: [consistency] });
   const { id, name, points } = rollCall.definition;
-  expect(assignment({ id, name, points, checks })(role).verdict).toBe('right');
+  expect(() => assignment({ id, name, points, checks })(role)).toThrow('has no `inputs`');
   expect(() => assignment({ name: 'own', points, checks })(role)).toThrow('has no `inputs`');
 });
