@@ -70,7 +70,9 @@ export async function listTestFiles({ node, places, env }, args) {
   const listing = join(folder, 'files.json');
   try {
     const command = [locateVitest(places), 'list', '--filesOnly', `--json=${listing}`, ...args];
-    const { code, output } = await capture(node, command, { cwd: places.root, env });
+    // A resumed run checks and prepares as much as a whole one.
+    const options = { cwd: places.root, env: { ...env, QUORUMLAB_TEST_RESUME: '0' } };
+    const { code, output } = await capture(node, command, options);
     if (code !== 0) throw new UserError(output.trimEnd());
     /** @type {{ file: string, projectName: string }[]} */
     const files = JSON.parse(tryReadFile(listing) ?? '[]');
@@ -136,6 +138,8 @@ async function runVitest({ node, places, env }, plan) {
   const file = join(folder, 'counts.json');
   try {
     const reporters = plan.reporters.map((name) => `--reporter=${name}`);
+    if (process.env.QUORUMLAB_TEST_RESUME === '1')
+      reporters.push('--reporter=./test/support/passed-files.ts');
     const args = [locateVitest(places), 'run', ...reporters, ...REPORTER_OPTIONS, ...plan.args];
     const code = await foreground(node, args, { cwd: places.root, env: { ...env, QUORUMLAB_COUNTS: file } });
     return reconcileCounts(code, readCounts(file));

@@ -1,0 +1,69 @@
+/** Runs the tests of a miniature project with QUORUMLAB_TEST_RESUME=1, as a release does. */
+// @module-tag git
+import { execFileSync, spawnSync } from 'node:child_process';
+import { appendFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { places } from '../../scripts/lib/paths.mjs';
+import { listPassedFiles } from '../support/passed-files.js';
+import { folderWith } from '../support/temp-folder.js';
+
+const PASSING = "test('passes', () => {});";
+
+function createProject(files: Record<string, string>) {
+  const cwd = folderWith({ '.gitignore': 'node_modules\n', 'library.ts': '', ...files });
+  const git = (...args: string[]) => execFileSync('git', args, { cwd, stdio: 'pipe' });
+  const commit = () => {
+    git('add', '.');
+    git('-c', 'user.name=T', '-c', 'user.email=t@example.org', 'commit', '--no-gpg-sign', '-m', 'Change');
+  };
+  git('init');
+  commit();
+  const vitest = join(places.root, 'node_modules', 'vitest', 'vitest.mjs');
+  const reporter = join(places.root, 'test', 'support', 'passed-files.ts');
+  return {
+    commit,
+    edit: (file: string) => appendFileSync(join(cwd, file), '\n'),
+    listPassed: () => listPassedFiles(cwd).sort(),
+    runTests: (QUORUMLAB_TEST_RELEASE = '1') =>
+      spawnSync(process.execPath, [vitest, 'run', '--globals', '--maxWorkers=1', `--reporter=${reporter}`], {
+        cwd,
+        env: { ...process.env, QUORUMLAB_TEST_RELEASE },
+      }).status,
+  };
+}
+
+test('a file counts as passed only if every test ran and nothing went wrong', () => {
+  const { runTests, listPassed } = createProject({
+    'passes.test.ts': PASSING,
+    'fails.test.ts': `${PASSING} test('fails', () => { throw new Error(); });`,
+    'skips.test.ts': `${PASSING} test.skip('is skipped', () => {});`,
+    'hook.test.ts': `${PASSING} afterAll(() => { throw new Error(); });`,
+    'rejects.test.ts': `test('rejects', async () => {
+      Promise.reject(new Error());
+      await new Promise((resolve) => setTimeout(resolve, 10));
+    });`,
+  });
+  expect(runTests()).toBe(1);
+  expect(listPassed()).toEqual(['passes.test.ts']);
+});
+
+test('a pass needs the release tier, and holds while only other test files change', () => {
+  const { runTests, listPassed, edit, commit } = createProject({
+    'a.test.ts': PASSING,
+    'b.test.ts': PASSING,
+  });
+  expect(runTests('0')).toBe(0);
+  expect(listPassed()).toEqual([]);
+  expect(runTests()).toBe(0);
+  expect(listPassed()).toEqual(['a.test.ts', 'b.test.ts']);
+
+  edit('b.test.ts');
+  expect(listPassed).toThrow('uncommitted changes');
+  commit();
+  expect(listPassed()).toEqual(['a.test.ts']);
+
+  edit('library.ts');
+  commit();
+  expect(listPassed()).toEqual([]);
+});
