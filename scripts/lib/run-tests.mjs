@@ -70,7 +70,7 @@ export async function listTestFiles({ node, places, env }, args) {
   const listing = join(folder, 'files.json');
   try {
     const command = [locateVitest(places), 'list', '--filesOnly', `--json=${listing}`, ...args];
-    // A resumed run checks and prepares as much as a whole one.
+    // List passed files too, so that a resumed run gets the same checks and set-up as a whole one.
     const options = { cwd: places.root, env: { ...env, QUORUMLAB_TEST_RESUME: '0' } };
     const { code, output } = await capture(node, command, options);
     if (code !== 0) throw new UserError(output.trimEnd());

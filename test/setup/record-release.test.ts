@@ -11,7 +11,7 @@ import { folderWith } from '../support/temp-folder.js';
 
 const NPM = `const { appendFileSync } = require('node:fs');
 const command = process.argv.slice(2).join(' ');
-appendFileSync('npm.log', command + '\\n');
+appendFileSync('npm.log', command + (process.env.QUORUMLAB_TEST_RESUME === '1' ? ' (resumed)' : '') + '\\n');
 process.exitCode = command === process.env.FAILING ? 1 : 0;`;
 
 /** The released notebooks, and a new one. */
@@ -97,7 +97,9 @@ test('one command raises the version, tests that commit and records it', () => {
   expect(read(FILES.version)).toContain("VERSION = '99.0.0';");
   expect(read('README.md')).toBe('npm install ./quorumlab-export-99.0.0.tgz\n');
   expect(read('data/README.md')).toContain('1.0.0');
-  expect(read('npm.log')).toMatch(/^run typecheck\nrun notebooks\ntest -- all\nrun lint\ntest -- .*\n$/);
+  expect(read('npm.log')).toMatch(
+    /^run typecheck\nrun notebooks\ntest -- all \(resumed\)\nrun lint\ntest -- [^(]*\n$/,
+  );
 
   const [, commit = ''] = /\| 99\.0\.0 \| `(\w+)` \| 4 February 2030 \|\n\n/.exec(read(FILES.versions)) ?? [];
   expect(git('rev-parse', commit)).toBe(git('rev-parse', 'HEAD~'));

@@ -1,4 +1,4 @@
-/** Runs the tests of a miniature project with QUORUMLAB_TEST_RESUME=1, as a release does. */
+/** Which files a resumed run leaves out, after the tests of a miniature project have run. */
 // @module-tag git
 import { execFileSync, spawnSync } from 'node:child_process';
 import { appendFileSync } from 'node:fs';
@@ -22,6 +22,7 @@ function createProject(files: Record<string, string>) {
   const vitest = join(places.root, 'node_modules', 'vitest', 'vitest.mjs');
   const reporter = join(places.root, 'test', 'support', 'passed-files.ts');
   return {
+    git,
     commit,
     edit: (file: string) => appendFileSync(join(cwd, file), '\n'),
     listPassed: () => listPassedFiles(cwd).sort(),
@@ -46,6 +47,16 @@ test('a file counts as passed only if every test ran and nothing went wrong', ()
   });
   expect(runTests()).toBe(1);
   expect(listPassed()).toEqual(['passes.test.ts']);
+});
+
+test('a pass does not count if the clone was edited during the run, even if the edit is discarded', () => {
+  const { git, runTests, listPassed } = createProject({
+    'edits.test.ts': `import { writeFileSync } from 'node:fs';
+      test('edits', () => writeFileSync('library.ts', 'edited'));`,
+  });
+  expect(runTests()).toBe(0);
+  git('checkout', 'library.ts');
+  expect(listPassed()).toEqual([]);
 });
 
 test('a pass needs the release tier, and holds while only other test files change', () => {

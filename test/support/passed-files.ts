@@ -1,4 +1,4 @@
-/** Remembers the test files that have passed, so that a release's tests continue after an interruption or a mended test. */
+/** Remembers the test files that have passed, so that a release's tests continue after an interruption, or after a test is fixed. */
 import { execFileSync } from 'node:child_process';
 import { appendFileSync, readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
@@ -8,11 +8,18 @@ import { runsReleaseTier } from './release-tier.ts';
 export const resumesRun: boolean = process.env.QUORUMLAB_TEST_RESUME === '1';
 
 const runGit = (root: string, ...args: string[]): string =>
-  execFileSync('git', args, { cwd: root, encoding: 'utf8', stdio: 'pipe' }).trimEnd();
+  execFileSync('git', ['--no-optional-locks', ...args], {
+    cwd: root,
+    encoding: 'utf8',
+    stdio: 'pipe',
+  }).trimEnd();
 
-/** The journal has a line "COMMIT PATH" for each pass. It lies in Git's folder, so that it is neither committed nor cleaned away. */
+/** The journal has a line "COMMIT PATH" for each pass. It is kept in Git's folder, so that it is neither committed nor cleaned away. */
 const locateJournal = (root: string): string =>
   resolve(root, runGit(root, 'rev-parse', '--git-path', 'quorumlab-passed-tests'));
+
+const listUncommitted = (root: string): string =>
+  runGit(root, 'status', '--short', '--untracked-files=normal');
 
 /** Returns undefined if the clone no longer has the commit. */
 function listChangesSince(root: string, commit: string): string[] | undefined {
@@ -25,8 +32,11 @@ function listChangesSince(root: string, commit: string): string[] | undefined {
  * @throws Error if the clone has uncommitted changes, because the journal names what was tested by its commit
  */
 export function listPassedFiles(root: string): string[] {
-  if (runGit(root, 'status', '--short') !== '')
-    throw new Error('QUORUMLAB_TEST_RESUME=1 needs a clone without uncommitted changes. Commit them first.');
+  const uncommitted = listUncommitted(root);
+  if (uncommitted !== '')
+    throw new Error(
+      `QUORUMLAB_TEST_RESUME=1 needs a clone without uncommitted changes, but this one has:\n${uncommitted}\nCommit them, or unset the variable.`,
+    );
   const journal = readFileSync(locateJournal(root), { encoding: 'utf8', flag: 'a+' });
   const passes = Array.from(journal.matchAll(/^(\w+) (.+)$/gm), ([, commit = '', path = '']) => ({
     commit,
@@ -58,6 +68,9 @@ export default class PassedFilesReporter implements Reporter {
     // An error outside any test fails the run, but no file. One that names no file may be this one's.
     const errors = this.#vitest.state.getUnhandledErrors() as { VITEST_TEST_PATH?: string }[];
     if (errors.some((error) => (error.VITEST_TEST_PATH ?? module.moduleId) === module.moduleId)) return;
-    appendFileSync(locateJournal(this.#vitest.config.root), `${this.#commit} ${module.relativeModuleId}\n`);
+    // After an edit during the run, the file may have tested other code.
+    const { root } = this.#vitest.config;
+    if (listUncommitted(root) !== '' || runGit(root, 'rev-parse', 'HEAD') !== this.#commit) return;
+    appendFileSync(locateJournal(root), `${this.#commit} ${module.relativeModuleId}\n`);
   }
 }
