@@ -38,10 +38,13 @@ type Plan = typeof plans extends fc.Arbitrary<infer Value> ? Value : never;
 
 type Work = Plan['uploads'][number]['first'];
 
+const hasSameNotebook = (first: Work, second: Work): boolean =>
+  first.isSolved === second.isSolved && first.place === null && second.place === null;
+
 /** A resubmission comes after the first upload, and a notebook that has not changed keeps a time that was understood. */
 function resubmit(first: Work, second: Work): Work {
   const { later, share } = first.time.share === 0.5 && second.time.share === 1 ? first.time : second.time;
-  const isUnchanged = first.isSolved === second.isSolved && first.place === null && second.place === null;
+  const isUnchanged = hasSameNotebook(first, second);
   return { ...second, time: { text: later, later, share: (isUnchanged && first.time.share) || share } };
 }
 
@@ -63,9 +66,12 @@ async function runCourse({ uploads, hasGroups, hasClassList, isReworded, newPoin
       const edits = [...(work.isSolved ? [solve] : []), ...(work.place ? [work.place[1](answer)] : [])];
       write(`submitted/${upload}/hw.ipynb`, createCopy(...edits));
       if (work.extra) write(`submitted/${upload}/${work.extra}`, answer);
+      // A removed file counts until a new version of its notebook arrives.
+      const removed = hasSameNotebook(first, work) ? first.extra : null;
+      const handedIn = new Set(['hw.ipynb', removed, work.extra].filter((file) => file !== null));
       const hasMark = stage !== 'handed in' && (first.place ?? first.extra) !== null;
       return (hasGroups ? ['Ann', 'Bo'] : ['Ann']).map((given, member) => ({
-        ...{ ...work, owner, answer, upload, hasMark, isResubmitted },
+        ...{ ...work, owner, answer, upload, handedIn, hasMark, isResubmitted },
         name: `${given} ${NAMES[i]}`,
         id: 100 * (member + 1) + i,
       }));
@@ -141,11 +147,13 @@ describe.each(PLANS)('generated class %#', (plan) => {
 
   test('everything that was handed in is accounted for', async () => {
     for (const { students, files, getPoints, readCard } of await listRuns()) {
-      for (const { name, place, extra, answer, upload, time, hasMark, isResubmitted } of students) {
+      for (const { name, place, extra, answer, upload, handedIn, time, hasMark, isResubmitted } of students) {
         const listed = files.filter(
           ({ path, status, reason }) => path.startsWith(upload) && (status === 'graded' || reason),
         );
-        expect(listed).toHaveLength(extra ? 2 : 1);
+        expect(listed.map(({ path }) => path).sort()).toEqual(
+          [...handedIn].map((file) => `${upload}/${file}`).sort(),
+        );
         if (place) expect(readCard(name, 'E.3'), place[0]).toContain(answer);
         if (extra) expect(readCard(name, 'E.3')).toContain(extra);
         if (place || extra)
