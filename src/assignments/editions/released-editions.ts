@@ -368,4 +368,5 @@ export const RELEASED_EDITIONS: { readonly [commit: string]: Edition } = {
   '1c8770e7': {},
   '8c1652e5': {},
   cae8a302: {},
+  f9403d18: {},
 };

@@ -66,12 +66,12 @@ export function findHandedOut(
   };
 }
 
-/** The CRC-32 of `notebooks/README.md` in d3982ea, 448cc3d1, 5e66c656, 303dc9c1, 66877d8b, 64177268, b5914b42, d158a301, 2e1f1040, ebcab089, 1492f71f, 83156bf6, 766dd7e3, 3cd7bee9, e9f1177c, 1c8770e7, 8c1652e5 and cae8a302, each with LF and with CRLF. */
+/** The CRC-32 of `notebooks/README.md` in d3982ea, 448cc3d1, 5e66c656, 303dc9c1, 66877d8b, 64177268, b5914b42, d158a301, 2e1f1040, ebcab089, 1492f71f, 83156bf6, 766dd7e3, 3cd7bee9, e9f1177c, 1c8770e7, 8c1652e5, cae8a302 and f9403d18, each with LF and with CRLF. */
 const RELEASED_READMES = [
   0x22229945, 0x8a5fa67b, 0xc854175b, 0xb73b0f57, 0x2499322c, 0x112abb26, 0x06e09490, 0xf764278c, 0xbf084628,
   0x55445f1b, 0x176efdc2, 0x0715107e, 0xef333086, 0x7b5173ba, 0x18dfd81a, 0x431ce101, 0xf091fc0a, 0x23f3432e,
   0x169566dd, 0xac57f9af, 0x01ac7dbe, 0x17bb6e33, 0x687061fb, 0x188b0435, 0x05b66d73, 0xae01f1e5, 0x0be1607f,
-  0xcee07214, 0x9ef31c21, 0xab07ac41, 0xe861d6bb, 0xb96f1436,
+  0xcee07214, 0x9ef31c21, 0xab07ac41, 0xe861d6bb, 0xb96f1436, 0xaec90433, 0x0f75f1ae,
 ];
 
 /** Returns a test for unchanged copies of the files that come with the notebooks of the workbook or of a course. */
