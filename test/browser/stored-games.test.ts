@@ -8,6 +8,7 @@ import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { challenge, playGenerals } from '../../src/index.js';
 import { displaySymbol } from '../../src/jupyter/display.js';
+import { writeFiles } from '../grading/class/support.js';
 import { root } from '../notebooks/load-notebooks.js';
 import { readPackedFile } from '../support/releases.js';
 import { type Lab, openDocument, startLab, waitUntilRestored } from './jupyterlab-fixture.js';
@@ -265,6 +266,23 @@ test('a game in a backup of 2.0.0 opens as it was won, and unchanged', async () 
   await openCells('backup.ipynb', ...cells);
   await findGame(0).locator('.ended', { hasText: 'You won in 4 moves' }).waitFor();
   expect(await page.evaluate(`${MODEL}.dirty`)).toBe(false);
+});
+
+test('the pictures, the won game and the removed text that 3.1.0 stored come back', async () => {
+  const files = readPackedFile<string>('e1d181e7', 'removed-games.json.gz');
+  // No server trusts a notebook that was edited outside it, so only the games' pictures are shown.
+  writeFiles(folder, { ...files, 'kept.ipynb': files['kept.ipynb']!.replace('no picture', 'no image') });
+  await openWithoutKernel('kept.ipynb');
+  for (const index of [0, 1]) await cellAt(page, index).locator('.jp-OutputArea img').waitFor();
+
+  // This version of the text has only the fingerprint of its picture.
+  await restore(page, /two/);
+  await waitUntilStored(page, 'proof.gif) two');
+  await restore(page, 'Won game: /* lone attack */');
+  await waitUntilStored(page, 'You won in 4 moves');
+  const { cells } = JSON.parse(readFileSync(join(folder, 'kept.ipynb'), 'utf8'));
+  const text = cells.find(({ source }: { source: string[] }) => source.join('').includes(' two'));
+  expect(text.attachments['proof.gif']).toHaveProperty(['image/gif']);
 });
 
 test('an update merges a notebook in which a stored game was won, and the win is still there', async () => {

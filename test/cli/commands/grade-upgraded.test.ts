@@ -3,7 +3,7 @@
 import { readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { csvParse } from 'd3-dsv';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { type Files, writeFiles } from '../../grading/class/support.js';
 import { readPackedFile } from '../../support/releases.js';
 import { shareGrader } from '../../support/shared-grader.js';
@@ -16,6 +16,7 @@ const STORED: Record<string, Record<string, string>> = {
   ...readPackedFile<Record<string, string>>('1c8770e7', 'guessed-grades.json.gz'),
   ...readPackedFile<Record<string, string>>('8c1652e5', 'graded-courses.json.gz'),
   recorded: readPackedFile<string>('c72dd2c6', 'graded-course.json.gz'),
+  ...readPackedFile<Record<string, string>>('e1d181e7', 'graded-courses.json.gz'),
 };
 
 function openCourse(name: string) {
@@ -190,4 +191,40 @@ describe('a course that 3.0.0 has graded', () => {
       expect(read('results/totals.csv')).toContain('cy@uni.example,0,4,4');
     },
   );
+});
+
+describe('a course that 3.1.0 has graded', () => {
+  test("keeps its id, its grades and its answers' text without the files, and Moodle's extension without the worksheet", async () => {
+    const { folder, stored, read, grade } = openCourse('remembered');
+    rmSync(join(folder, 'submitted', 'Cy Dorn'), { recursive: true });
+    rmSync(join(folder, 'week-2.csv'));
+    await grade({}, '--regrade');
+    const listRows = (text = '') => text.split('\n').sort();
+    expect(listRows(read('results/totals.csv'))).toEqual(listRows(stored['results/totals.csv']));
+    // Bob handed in two days after the class's deadline, and one day after his own.
+    expect(read('results/grades.csv')).toContain('Bob Renn,links,B.1,4.5,5,right,,1,');
+
+    const page = read('results/class.html');
+    const { cells } = JSON.parse(stored['submitted/Cy Dorn/quiz/quiz.ipynb'] ?? '');
+    expect(page).toContain(cells.at(-1).source.at(-1).trim());
+    expect(page).toContain(JSON.parse(stored['overrides.marked.json'] ?? '').id);
+  });
+
+  test('asks only about a changed cell, and compares it with the confirmed text', async () => {
+    const { folder, read } = openCourse('remembered');
+    const path = 'source/links/links.ipynb';
+    writeFiles(folder, { [path]: read(path).replace('four nodes', 'five nodes') });
+    const { stderr } = await called(['course', 'confirm', '.'], folder);
+    expect(stderr).toMatch(/four nodes.*five nodes/s);
+    expect(stderr).not.toContain('majority');
+  });
+
+  test('keeps a 0 for a wrong answer that it took over from the first releases, but had not graded yet', async () => {
+    // The stored timestamps must not be in the future.
+    vi.useFakeTimers({ now: new Date('2027-03-01'), toFake: ['Date'] });
+    onTestFinished(() => void vi.useRealTimers());
+    const { read, grade } = openCourse('takenOver');
+    await grade();
+    expect(read('results/grades.csv')).toContain('yuki,04-two-generals,4.1,0,2,kept');
+  });
 });
