@@ -1,6 +1,5 @@
 // Writes the workbook's code as it was in the releases whose marks depend on it. See src/grading/marking/earlier-fingerprints.node.ts.
 // The list is complete: later marks depend only on the student's own cells.
-import { execFileSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
@@ -9,6 +8,7 @@ import { createStudentCopy } from '../dist/grading/cells/student-copy.js';
 import { findWrittenAnswers } from '../dist/grading/cells/written-answers.js';
 import { selectAround } from '../dist/grading/marking/student-work.js';
 import { toFileCells } from '../dist/jupyter/parse-ipynb.js';
+import { runGit } from './lib/git.mjs';
 
 const COMMITS = [
   '5e66c656',
@@ -24,8 +24,6 @@ const COMMITS = [
 ];
 
 const root = join(import.meta.dirname, '..');
-/** @param {string[]} args */
-const runGit = (...args) => execFileSync('git', args, { cwd: root, encoding: 'utf8', maxBuffer: Infinity });
 
 /** @type {Map<string, number>} */
 const cells = new Map();

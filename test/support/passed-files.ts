@@ -1,30 +1,20 @@
 /** Remembers the test files that have passed, so that a release's tests continue after an interruption, or after a test is fixed. */
-import { execFileSync } from 'node:child_process';
 import { appendFileSync, readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import type { Reporter, TestModule, Vitest } from 'vitest/node';
+import { describeUncommitted, runGitIn } from '../../scripts/lib/git.mjs';
 import { runsReleaseTier } from './release-tier.ts';
 
 export const resumesRun: boolean = process.env.QUORUMLAB_TEST_RESUME === '1';
 
-const runGit = (root: string, ...args: string[]): string =>
-  execFileSync('git', ['--no-optional-locks', ...args], {
-    cwd: root,
-    encoding: 'utf8',
-    stdio: 'pipe',
-  }).trimEnd();
-
 /** The journal has a line "COMMIT PATH" for each pass. It is kept in Git's folder, so that it is neither committed nor cleaned away. */
 const locateJournal = (root: string): string =>
-  resolve(root, runGit(root, 'rev-parse', '--git-path', 'quorumlab-passed-tests'));
-
-const listUncommitted = (root: string): string =>
-  runGit(root, 'status', '--short', '--untracked-files=normal');
+  resolve(root, runGitIn(root, 'rev-parse', '--git-path', 'quorumlab-passed-tests'));
 
 /** Returns undefined if the clone no longer has the commit. */
 function listChangesSince(root: string, commit: string): string[] | undefined {
-  if (runGit(root, 'rev-parse', '--revs-only', `${commit}^{commit}`) === '') return undefined;
-  return runGit(root, 'diff', '--name-only', '--no-renames', commit, 'HEAD').split('\n').filter(Boolean);
+  if (runGitIn(root, 'rev-parse', '--revs-only', `${commit}^{commit}`) === '') return undefined;
+  return runGitIn(root, 'diff', '--name-only', '--no-renames', commit, 'HEAD').split('\n').filter(Boolean);
 }
 
 /**
@@ -32,7 +22,7 @@ function listChangesSince(root: string, commit: string): string[] | undefined {
  * @throws Error if the clone has uncommitted changes, because the journal names what was tested by its commit
  */
 export function listPassedFiles(root: string): string[] {
-  const uncommitted = listUncommitted(root);
+  const uncommitted = describeUncommitted(root);
   if (uncommitted !== '')
     throw new Error(
       `QUORUMLAB_TEST_RESUME=1 needs a clone without uncommitted changes, but this one has:\n${uncommitted}\nCommit them, or unset the variable.`,
@@ -57,9 +47,7 @@ export default class PassedFilesReporter implements Reporter {
 
   onInit(vitest: Vitest): void {
     this.#vitest = vitest;
-    this.#commit = runGit(vitest.config.root, 'rev-parse', 'HEAD');
-    const count = listPassedFiles(vitest.config.root).length;
-    if (count > 0) console.log(`Test files left out because they have already passed on this code: ${count}`);
+    this.#commit = runGitIn(vitest.config.root, 'rev-parse', 'HEAD');
   }
 
   onTestModuleEnd(module: TestModule): void {
@@ -70,7 +58,7 @@ export default class PassedFilesReporter implements Reporter {
     if (errors.some((error) => (error.VITEST_TEST_PATH ?? module.moduleId) === module.moduleId)) return;
     // After an edit during the run, the file may have tested other code.
     const { root } = this.#vitest.config;
-    if (listUncommitted(root) !== '' || runGit(root, 'rev-parse', 'HEAD') !== this.#commit) return;
+    if (describeUncommitted(root) !== '' || runGitIn(root, 'rev-parse', 'HEAD') !== this.#commit) return;
     appendFileSync(locateJournal(root), `${this.#commit} ${module.relativeModuleId}\n`);
   }
 }
