@@ -1,9 +1,10 @@
 // @module-tag main
 import { cpSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, onTestFinished, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { CHECK_REMOVED } from '../../../src/assignments/retired/removed-checks.js';
 import { BY_HAND_NOTICE } from '../../../src/grading/runner/grade.js';
+import { setDateAfterStoredCourse } from '../../support/stored-course-clock.js';
 import { folderWith } from '../../support/temp-folder.js';
 import { called, root } from '../run-cli.js';
 
@@ -16,9 +17,7 @@ async function resume(editJournal: (text: string) => string): Promise<string> {
   cpSync(join(stored, 'course'), course, { recursive: true });
   const journal = join(course, 'results', 'grades.csv.unfinished');
   writeFileSync(journal, editJournal(readFileSync(journal, 'utf8')));
-  // The stored timestamps must not be in the future.
-  vi.useFakeTimers({ now: new Date('2027-03-01'), toFake: ['Date'] });
-  onTestFinished(() => void vi.useRealTimers());
+  setDateAfterStoredCourse();
   expect(await called(['grade', course, '--workers', '1'])).toMatchObject({
     code: 0,
     stderr: expect.not.stringContaining('unfinished'),

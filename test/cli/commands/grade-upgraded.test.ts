@@ -3,10 +3,11 @@
 import { readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { csvParse } from 'd3-dsv';
-import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { type Files, writeFiles } from '../../grading/class/support.js';
 import { readPackedFile } from '../../support/releases.js';
 import { shareGrader } from '../../support/shared-grader.js';
+import { setDateAfterStoredCourse } from '../../support/stored-course-clock.js';
 import { folderWith } from '../../support/temp-folder.js';
 import { called } from '../run-cli.js';
 
@@ -220,9 +221,7 @@ describe('a course that 3.1.0 has graded', () => {
   });
 
   test('keeps a 0 for a wrong answer that it took over from the first releases, but had not graded yet', async () => {
-    // The stored timestamps must not be in the future.
-    vi.useFakeTimers({ now: new Date('2027-03-01'), toFake: ['Date'] });
-    onTestFinished(() => void vi.useRealTimers());
+    setDateAfterStoredCourse();
     const { read, grade } = openCourse('takenOver');
     await grade();
     expect(read('results/grades.csv')).toContain('yuki,04-two-generals,4.1,0,2,kept');

@@ -3,7 +3,7 @@
 import { cpSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { csvParse } from 'd3-dsv';
-import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { hasRemovedCheck, RETIRED } from '../../../src/assignments/retired/retired-assignments.js';
 import { findCheckCalls } from '../../../src/grading/cells/find-assignments.js';
 import { recordHandout } from '../../../src/grading/cells/handout-cells.node.js';
@@ -11,6 +11,7 @@ import { findFinalPoints } from '../../../src/grading/gradebook/gradebook.js';
 import { getSource } from '../../../src/jupyter/notebook.js';
 import { called, root } from '../../cli/run-cli.js';
 import { shareGrader } from '../../support/shared-grader.js';
+import { setDateAfterStoredCourse } from '../../support/stored-course-clock.js';
 import { readOldNotebooks } from '../../updates/sample-notebooks.js';
 import { gradeSources, quickGrader, toCells } from '../grade-sources.js';
 import { confirmAll } from '../release/edited-course.js';
@@ -104,9 +105,7 @@ test('the final grades that d3982ea wrote stay, except a 0 for a stub that has b
   writeFiles(course, {
     [path]: readFileSync(join(course, path), 'utf8').replace('Answer => todo()', 'Answer => me'),
   });
-  // The stored timestamps must not be in the future.
-  vi.useFakeTimers({ now: new Date('2027-03-01'), toFake: ['Date'] });
-  onTestFinished(() => void vi.useRealTimers());
+  setDateAfterStoredCourse();
   for (const flags of [[], ['--regrade']]) {
     const { stdout, stderr } = await called(['grade', course, '--workers', '1', ...flags]);
     expect(stdout + stderr).not.toContain('would be');
