@@ -29,32 +29,40 @@ export interface WitnessedRange {
 /** By keys such as 'measure rounds'. */
 export type Ranges = ReadonlyMap<string, WitnessedRange>;
 
-/** The results of one run, by the same keys. A measure that has returned null is absent, and a result that has failed is NaN. */
-export type OwnValues = ReadonlyMap<string, number>;
+/** The results of one run, by the same keys. A measure that has returned null is absent, and a result that has failed has its error's message. */
+export type OwnValues = ReadonlyMap<string, number | string>;
 
 export function evaluateOwnResults(
   results: readonly OwnResult[],
   trial: Pick<Trial, 'end' | 'cast'>,
 ): OwnValues {
   const totals = new Totals();
-  totals.addOwnResults(results, trial, 1);
-  const values = new Map<string, number>();
+  totals.addOwnResults(
+    results,
+    trial,
+    1,
+    'It has no lowest or highest value in the rows where this can happen.',
+  );
+  const values = new Map<string, number | string>();
   for (const [name, count] of Object.entries(totals.outcomes)) values.set(`outcome ${name}`, count);
   for (const [name, histogram] of Object.entries(totals.measures))
     for (const value of Object.keys(histogram)) values.set(`measure ${name}`, Number(value));
-  for (const key of Object.keys(totals.errors)) values.set(key, Number.NaN);
+  for (const [key, error] of Object.entries(totals.errors)) values.set(key, error);
   return values;
 }
 
 /** @template Evidence what it keeps of the first run that has attained each extreme */
 export class Extremes<Evidence = Witness> {
   private readonly found = new Map<string, { range: Range; witnesses: Record<RangeEnd, Evidence> }>();
-  /** A result that fails in some run has no range. */
-  private readonly failed = new Set<string>();
+  /** The first failure of each result. A result that fails in some run has no range. */
+  readonly failures = new Map<string, { readonly error: string; readonly witness: Evidence }>();
 
-  covers(key: string, value: number): boolean {
+  covers(key: string, value: number | string): boolean {
+    if (this.failures.has(key)) return true;
     const range = this.found.get(key)?.range;
-    return this.failed.has(key) || (range !== undefined && range.lowest <= value && value <= range.highest);
+    return (
+      typeof value === 'number' && range !== undefined && range.lowest <= value && value <= range.highest
+    );
   }
 
   coversAll(values: OwnValues): boolean {
@@ -63,8 +71,11 @@ export class Extremes<Evidence = Witness> {
 
   add(values: OwnValues, evidence: Evidence): void {
     for (const [key, value] of values) {
-      if (Number.isNaN(value)) this.failed.add(key);
       if (this.covers(key, value)) continue;
+      if (typeof value === 'string') {
+        this.failures.set(key, { error: value, witness: evidence });
+        continue;
+      }
       const known = this.found.get(key);
       const end = known && value < known.range.lowest ? 'lowest' : 'highest';
       this.found.set(key, {
@@ -75,6 +86,6 @@ export class Extremes<Evidence = Witness> {
   }
 
   list(): Map<string, { readonly range: Range; readonly witnesses: Record<RangeEnd, Evidence> }> {
-    return new Map([...this.found].filter(([key]) => !this.failed.has(key)));
+    return new Map([...this.found].filter(([key]) => !this.failures.has(key)));
   }
 }

@@ -78,6 +78,7 @@ export class Totals {
     results: readonly OwnResult[],
     { end, cast }: Pick<Judgement, 'end'> & { readonly cast: Cast },
     times: number,
+    consequence = 'It has no column in the rows where this happens.',
   ): void {
     const { outcomes, measures } = this;
     for (const { kind, name, subject, evaluate } of results) {
@@ -93,7 +94,7 @@ export class Totals {
         if (!(error instanceof ArgumentError)) throw error;
         const lacksState = end.nodes.some(({ state, byzantine }) => state === null || byzantine);
         this.errors[`${kind} ${name}`] ??=
-          `${error.message} It has no column in the rows where this happens.${lacksState ? ' A node that is down or a traitor has no state and no decision, so skip those that are `crashed` or `byzantine`.' : ''}`;
+          `${error.message} ${consequence}${lacksState ? ' A node that is down or a traitor has no state and no decision, so skip those that are `crashed` or `byzantine`.' : ''}`;
       }
     }
   }

@@ -72,14 +72,17 @@ export function* findRanges(
   const setup = { ...given, horizon: worst.totals.horizon, givesUp: worst.totals.givesUp };
   const search = new RangeSearch(setup, line, stream);
   const hasMeasure = own.some(({ kind }) => kind === 'measure');
-  if (yield* search.coverEveryCase(hasMeasure)) return search.extremes.list();
-  if (!hasMeasure || !choosesNodes) return undefined;
+  let ranges: Ranges | undefined;
+  if (yield* search.coverEveryCase(hasMeasure)) ranges = search.extremes.list();
+  else if (hasMeasure && choosesNodes) ranges = yield* search.estimateMeasures(worst);
 
-  yield* search.attack();
-  yield* search.includeTrials(worst);
-  const measures = [...search.extremes.list()].filter(([key]) => key.startsWith('measure '));
-  return new Map(measures.map(([key, one]) => [key, { ...one, range: { ...one.range, exhaustive: false } }]));
+  // A measure that fails in the row's own trials gets another warning, and no column at all.
+  for (const [key, { error }] of search.extremes.failures)
+    if (isMeasure(key) && !(key in worst.totals.errors)) line.warn(error, `range of ${key}`);
+  return ranges;
 }
+
+const isMeasure = (key: string): boolean => key.startsWith('measure ');
 
 function isUsersOwn(system: System, { kind, name }: OwnResult): boolean {
   if (kind === 'outcome') return listOwnOutcomes(system).includes(name);
@@ -137,15 +140,28 @@ class RangeSearch {
 
     for (const { witnesses } of claimed.list().values())
       for (const end of RANGE_ENDS) this.runTrial(toScenario(setup, witnesses[end]));
+    // Otherwise a result that fails somewhere would get a range from the witnesses of the other results.
+    for (const { witness } of claimed.failures.values()) this.runTrial(toScenario(setup, witness));
     const confirmed = this.extremes.list();
     return (
       isComplete === true &&
+      [...claimed.failures.keys()].every((key) => this.extremes.failures.has(key)) &&
       [...claimed.list()].every(([key, { range }]) => deepEqual(confirmed.get(key)?.range, range))
     );
   }
 
+  /** Returns the extremes of the measures over a search for attacks and the row's trials. */
+  *estimateMeasures(worst: Measured): Work<Ranges> {
+    yield* this.attack();
+    yield* this.includeTrials(worst);
+    const measures = [...this.extremes.list()].filter(([key]) => isMeasure(key));
+    return new Map(
+      measures.map(([key, one]) => [key, { ...one, range: { ...one.range, exhaustive: false } }]),
+    );
+  }
+
   /** Tries what the line's traitors may do. Stage 1 has tried the crashes. */
-  *attack(): Work<void> {
+  private *attack(): Work<void> {
     const { setup, line } = this;
     if (line.strategy === 'crash' || line.strategy === 'random') return;
     const effort = this.steps / DEFAULT_STEPS_PER_SIZE;
@@ -193,7 +209,9 @@ class RangeSearch {
       const draft = splits[turn] ?? propose(best.get(goals[turn % goals.length] as object)?.draft);
       const values = this.runTrial(omitEmptyScript(toScript(draft)));
       for (const goal of goals) {
-        const score = goal.sign * (values.get(goal.key) ?? Number.NaN);
+        const value = values.get(goal.key);
+        if (typeof value !== 'number') continue;
+        const score = goal.sign * value;
         if (score >= (best.get(goal)?.score ?? -Infinity)) best.set(goal, { draft, score });
       }
       yield 1;
@@ -201,7 +219,7 @@ class RangeSearch {
   }
 
   /** Repeats the trials of the row until the ranges include all their values. */
-  *includeTrials({ scenario, totals }: Measured): Work<void> {
+  private *includeTrials({ scenario, totals }: Measured): Work<void> {
     const isCovered = ([name, histogram]: [string, object]): boolean =>
       Object.keys(histogram).every((value) => this.extremes.covers(`measure ${name}`, Number(value)));
     const { trials } = this.setup.settings;

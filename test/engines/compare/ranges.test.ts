@@ -188,3 +188,50 @@ describe('what the reader sees', () => {
     expect(() => run(lossy, { lowest: 'spread' })).toThrow(/in a row without loss/);
   });
 });
+
+describe('a result that fails for some position of the traitor', () => {
+  const FIXED = { ...FEW, values: 'fixed', limits: { steps: 20_000 } } as const;
+  /** Throws if that node is the traitor, which has no decision. */
+  const measureDecisionOf =
+    (id: number) =>
+    ({ nodes }: End): number =>
+      (nodes[id]!.decided as number).valueOf();
+
+  describe.each([
+    ['in rounds', inLockstep],
+    ['as a machine', () => withTimers(1)],
+  ])('%s', (_, build) => {
+    test.each([0, 1, 2, 3])(
+      'gets a warning and no range beside a sound measure, if it reads node %i',
+      (id) => {
+        const readWarnings = captureWarnings();
+        const measures = { spread, decision: measureDecisionOf(id) };
+        const row = compare(system({ ...build(), measures }), { traitors: 1 }, FIXED)[0]!;
+        expect(row.spread).toMatchObject({ lowest: 0, highest: 4 });
+        expect([row.decision?.lowest, row.decision?.highest]).toEqual([undefined, undefined]);
+        // The row's own trials may have that node as their traitor too.
+        const consequence = row.decision ? 'no lowest or highest value' : 'no column';
+        expect(readWarnings().match(/The measure 'decision' threw/g)).toHaveLength(1);
+        expect(readWarnings()).toMatch(new RegExp(`It has ${consequence}.*skip those`));
+      },
+    );
+  });
+
+  test.each([0, 1, 2, 3])('gets no range as an outcome that reads node %i', (id) => {
+    captureWarnings();
+    const outcomes = { isHigh: (end: End) => measureDecisionOf(id)(end) > 4 };
+    const row = compare(system({ ...inLockstep(), outcomes }), { traitors: 1 }, FIXED)[0]!;
+    expect(row.spread).toMatchObject({ lowest: 0, highest: 4 });
+    expect([row.isHigh?.lowest, row.isHigh?.highest]).toEqual([undefined, undefined]);
+  });
+
+  test('gets its exact range once that node is loyal', () => {
+    const readWarnings = captureWarnings();
+    const measures = { spread, decision: measureDecisionOf(2) };
+    const row = compare(system({ ...inLockstep(), measures, loyal: [2] }), { traitors: 1 }, FIXED)[0]!;
+    // Node 3 has the input 0. As the traitor it can say 8, which leaves 1 and 8 in the middle, or node 1 can say 0, which leaves 0 and 0.
+    expect(row.decision).toMatchObject({ lowest: 0, highest: 4.5 });
+    expect(row.decision!.exhaustive).toBeUndefined();
+    expect(readWarnings()).not.toContain('decision');
+  });
+});
