@@ -270,7 +270,7 @@ test('a game in a backup of 2.0.0 opens as it was won, and unchanged', async () 
 
 test('the pictures, the won game and the removed text that 3.1.0 stored come back', async () => {
   const files = readPackedFile<string>('e1d181e7', 'removed-games.json.gz');
-  // No server trusts a notebook that was edited outside it, so only the games' pictures are shown.
+  // After this edit no server trusts the notebook, so only the games' pictures are shown.
   writeFiles(folder, { ...files, 'kept.ipynb': files['kept.ipynb']!.replace('no picture', 'no image') });
   await openWithoutKernel('kept.ipynb');
   for (const index of [0, 1]) await cellAt(page, index).locator('.jp-OutputArea img').waitFor();

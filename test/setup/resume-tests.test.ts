@@ -59,6 +59,18 @@ test('a pass does not count if the clone was edited during the run, even if the 
   expect(listPassed()).toEqual([]);
 });
 
+test('a pass does not count if a commit was made during the run', { tags: 'release' }, () => {
+  const { git, runTests, listPassed } = createProject({
+    'commits.test.ts': `import { execSync } from 'node:child_process';
+      test('commits', () => {
+        execSync('git -c user.name=T -c user.email=t@example.org commit --no-gpg-sign --allow-empty -m Later');
+      });`,
+  });
+  expect(runTests()).toBe(0);
+  git('reset', '--hard', 'HEAD~');
+  expect(listPassed()).toEqual([]);
+});
+
 test('a pass needs the release tier, and holds while only other test files change', () => {
   const { runTests, listPassed, edit, commit } = createProject({
     'a.test.ts': PASSING,
