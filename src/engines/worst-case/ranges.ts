@@ -76,13 +76,13 @@ export function* findRanges(
   if (yield* search.coverEveryCase(hasMeasure)) ranges = search.extremes.list();
   else if (hasMeasure && choosesNodes) ranges = yield* search.estimateMeasures(worst);
 
-  // A measure that fails in the row's own trials gets another warning, and no column at all.
-  for (const [key, { error }] of search.extremes.failures)
-    if (isMeasure(key) && !(key in worst.totals.errors)) line.warn(error, `range of ${key}`);
+  for (const key of own.map(({ kind, name }) => `${kind} ${name}`)) {
+    const failure = search.extremes.failures.get(key);
+    // A result that fails in the row's own trials gets another warning, and no column at all.
+    if (failure && !(key in worst.totals.errors)) line.warn(failure.error, `range of ${key}`);
+  }
   return ranges;
 }
-
-const isMeasure = (key: string): boolean => key.startsWith('measure ');
 
 function isUsersOwn(system: System, { kind, name }: OwnResult): boolean {
   if (kind === 'outcome') return listOwnOutcomes(system).includes(name);
@@ -154,7 +154,7 @@ class RangeSearch {
   *estimateMeasures(worst: Measured): Work<Ranges> {
     yield* this.attack();
     yield* this.includeTrials(worst);
-    const measures = [...this.extremes.list()].filter(([key]) => isMeasure(key));
+    const measures = [...this.extremes.list()].filter(([key]) => key.startsWith('measure '));
     return new Map(
       measures.map(([key, one]) => [key, { ...one, range: { ...one.range, exhaustive: false } }]),
     );

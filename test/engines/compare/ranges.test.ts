@@ -189,7 +189,7 @@ describe('what the reader sees', () => {
   });
 });
 
-describe('a result that fails for some position of the traitor', () => {
+describe('a result that fails for some choice of the faulty node', () => {
   const FIXED = { ...FEW, values: 'fixed', limits: { steps: 20_000 } } as const;
   /** Throws if that node is the traitor, which has no decision. */
   const measureDecisionOf =
@@ -217,12 +217,23 @@ describe('a result that fails for some position of the traitor', () => {
     );
   });
 
-  test.each([0, 1, 2, 3])('gets no range as an outcome that reads node %i', (id) => {
-    captureWarnings();
+  test.each([0, 1, 2, 3])('gets a warning and no range as an outcome that reads node %i', (id) => {
+    const readWarnings = captureWarnings();
     const outcomes = { isHigh: (end: End) => measureDecisionOf(id)(end) > 4 };
     const row = compare(system({ ...inLockstep(), outcomes }), { traitors: 1 }, FIXED)[0]!;
     expect(row.spread).toMatchObject({ lowest: 0, highest: 4 });
     expect([row.isHigh?.lowest, row.isHigh?.highest]).toEqual([undefined, undefined]);
+    expect(readWarnings().match(/The outcome 'isHigh' threw/g)).toHaveLength(1);
+  });
+
+  test('gets no range if it is NaN where a node has crashed, and a replay says why', () => {
+    const readWarnings = captureWarnings();
+    const measures = { spread, decision: ({ nodes }: End) => nodes[2]!.decided ?? Number.NaN };
+    const row = compare(system({ ...inLockstep(), measures }), { crashed: 1 }, FIXED)[0]!;
+    expect(row.spread!.highest).toBeDefined();
+    expect(row.decision?.highest).toBeUndefined();
+    expect(readWarnings()).toContain("The measure 'decision' must return a finite number");
+    expect(() => run(row, { highest: 'decision' })).toThrow('fails in some case');
   });
 
   test('gets its exact range once that node is loyal', () => {
