@@ -228,7 +228,7 @@ describe('a result that fails for some choice of the faulty node', () => {
 
   test('gets no range if it is NaN where a node has crashed, and a replay says why', () => {
     const readWarnings = captureWarnings();
-    const measures = { spread, decision: ({ nodes }: End) => nodes[2]!.decided ?? Number.NaN };
+    const measures = { spread, decision: ({ nodes }: End) => Number(nodes[2]!.decided ?? Number.NaN) };
     const row = compare(system({ ...inLockstep(), measures }), { crashed: 1 }, FIXED)[0]!;
     expect(row.spread!.highest).toBeDefined();
     expect(row.decision?.highest).toBeUndefined();
